@@ -21,6 +21,7 @@ public final class Rows {
     private static final int DURABLE = 1;
     private static final int OPENED = 2;
     private static final int GROUPS = 4;
+    private static final int REPLAY = 1;
 
     /** What an author usually takes beside its client id. */
     private static final int AUTHOR_BYTES = 24;
@@ -52,6 +53,11 @@ public final class Rows {
     }
 
     public static byte[] encode(Subscription subscription) {
+        return encode(new SubscriptionRow(subscription, null));
+    }
+
+    public static byte[] encode(SubscriptionRow stored) {
+        Subscription subscription = stored.subscription();
         SubscriptionOptions options = subscription.options();
         FieldWriter row = RowFormat.begin(16);
         row.putByte(
@@ -60,11 +66,27 @@ public final class Rows {
                         | (options.retainAsPublished() ? 8 : 0));
         row.putByte(options.retainHandling().level());
         row.putNumber(subscription.identifier());
+        ReplayCursor replay = stored.replay();
+        if (replay != null) {
+            row.putByte(REPLAY);
+            replay.putTo(row);
+        }
         return row.toBytes();
     }
 
     public static Subscription decodeSubscription(String filter, byte[] value) {
-        return RowFormat.read(value, row -> getSubscription(filter, row));
+        return decodeSubscriptionRow(filter, value).subscription();
+    }
+
+    public static SubscriptionRow decodeSubscriptionRow(String filter, byte[] value) {
+        return RowFormat.read(
+                value,
+                row ->
+                        new SubscriptionRow(
+                                getSubscription(filter, row),
+                                row.atEnd() || (row.getByte() & REPLAY) == 0
+                                        ? null
+                                        : ReplayCursor.from(row)));
     }
 
     private static Subscription getSubscription(String filter, FieldReader row) {

@@ -32,7 +32,8 @@ public sealed interface ShardRecord {
      */
     record SessionRemoved(long session, @Nullable List<RowChange> rows) implements ShardRecord {}
 
-    record SubscriptionSaved(long session, Subscription subscription) implements ShardRecord {}
+    record SubscriptionSaved(long session, Subscription subscription, @Nullable ReplayCursor replay)
+            implements ShardRecord {}
 
     /**
      * @param filter the text of the filter

@@ -1,7 +1,6 @@
 package io.carillon.retain;
 
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicSets;
@@ -9,7 +8,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,29 +22,57 @@ public final class RetainedLookups {
     /** The bound on missed topics, and the usual one on superseded topics. */
     public static final int TOPICS_MAX = 1_024;
 
+    private static final long RETRY_MILLIS_MIN = 250;
+    private static final long RETRY_MILLIS_MAX = 4_000;
+
     /** Reads a subscription's whole filter, or one missed topic that it matches. */
-    public record Lookup(Subscription subscription, TopicFilter filter, boolean missed) {}
+    public record Lookup(Subscription subscription, TopicFilter filter, boolean missed) {
+        /** The filter of its subscription. */
+        public String key() {
+            return subscription.filter().text();
+        }
+    }
 
     private final LinkedHashMap<String, Subscription> pending = new LinkedHashMap<>(0);
     private final LinkedHashSet<Topic> missed = new LinkedHashSet<>(0);
     private final Set<Topic> superseded = new HashSet<>(0);
 
+    // These wait for an unavailable shard.
+    private final Map<String, Subscription> postponed = new LinkedHashMap<>(0);
+    private final Set<Topic> postponedMissed = new LinkedHashSet<>(0);
+    private long retryMillis = RETRY_MILLIS_MIN;
+    private boolean retryScheduled;
+
     public void add(Subscription subscription) {
+        postponed.remove(subscription.filter().text());
         pending.put(subscription.filter().text(), subscription);
     }
 
-    /** Notes a dropped update. Past the bound, all subscriptions are read again instead. */
-    public void missed(Topic topic, Collection<Subscription> subscriptions) {
-        if (missed.add(topic) && missed.size() > TOPICS_MAX) {
+    public void remove(String filter) {
+        pending.remove(filter);
+        postponed.remove(filter);
+    }
+
+    /** Notes a dropped update. Past the bound, all subscriptions are replayed instead. */
+    public void missed(
+            Topic topic, Collection<Subscription> subscriptions, Consumer<Subscription> replay) {
+        superseded.remove(topic);
+        if (missed.add(topic) && missed.size() + postponedMissed.size() > TOPICS_MAX) {
             missed.clear();
-            subscriptions.stream().filter(RetainedLookups::wantsRetained).forEach(this::add);
+            postponedMissed.clear();
+            subscriptions.stream().filter(each -> each.wantsRetained(true)).forEach(replay);
         }
     }
 
     public boolean isEmpty() {
-        return pending.isEmpty() && missed.isEmpty();
+        return pending.isEmpty() && postponed.isEmpty() && !hasMissed();
     }
 
+    public boolean hasMissed() {
+        return !missed.isEmpty() || !postponedMissed.isEmpty();
+    }
+
+    /** The next look-up that is not postponed. */
     public @Nullable Lookup poll(Collection<Subscription> subscriptions) {
         if (!pending.isEmpty()) {
             Subscription next = pending.pollFirstEntry().getValue();
@@ -51,12 +81,38 @@ public final class RetainedLookups {
         while (!missed.isEmpty()) {
             String topic = missed.removeFirst().name();
             for (Subscription each : subscriptions) {
-                if (wantsRetained(each) && TopicSets.matches(each.filter().pattern(), topic)) {
+                if (each.wantsRetained(true) && TopicSets.matches(each.filter().pattern(), topic)) {
                     return new Lookup(each, TopicFilter.of(topic), true);
                 }
             }
         }
         return null;
+    }
+
+    /**
+     * Sets aside a look-up that needs an unavailable shard.
+     *
+     * @param timer calls {@link #retry} after that many milliseconds
+     */
+    public void postpone(Lookup lookup, LongConsumer timer) {
+        if (lookup.missed()) {
+            postponedMissed.add(Topic.of(lookup.filter().text()));
+        } else {
+            postponed.put(lookup.key(), lookup.subscription());
+        }
+        if (!retryScheduled) {
+            retryScheduled = true;
+            timer.accept(retryMillis);
+            retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+        }
+    }
+
+    public void retry() {
+        retryScheduled = false;
+        pending.putAll(postponed);
+        missed.addAll(postponedMissed);
+        postponed.clear();
+        postponedMissed.clear();
     }
 
     /**
@@ -77,12 +133,18 @@ public final class RetainedLookups {
         return superseded.contains(topic);
     }
 
-    public void clearSuperseded() {
-        superseded.clear();
+    /**
+     * A new SUBSCRIBE is also owed the topics that were delivered live before it.
+     *
+     * @return true if there were any: the caller must discard what it has read
+     */
+    public boolean clearSuperseded(TopicFilter filter) {
+        return superseded.removeIf(topic -> TopicSets.matches(filter.pattern(), topic.name()));
     }
 
-    private static boolean wantsRetained(Subscription subscription) {
-        return !subscription.filter().isShared()
-                && subscription.options().retainHandling() != RetainHandling.NEVER;
+    /** Called when all look-ups are complete. */
+    public void reset() {
+        superseded.clear();
+        retryMillis = RETRY_MILLIS_MIN;
     }
 }

@@ -9,11 +9,13 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
 import io.carillon.record.RefusalRow;
+import io.carillon.record.ReplayCursor;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
 import io.carillon.record.ShardRecord.SubscriptionSaved;
+import io.carillon.record.SubscriptionRow;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ public final class DurableSession {
     private final Outbox outbox;
     private final Inbound inbound;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
+    private Map<String, ReplayCursor> replays = Map.of();
     private SessionRow row;
     private long subscriptionBytes;
     private boolean ended;
@@ -52,8 +55,9 @@ public final class DurableSession {
     }
 
     /** Takes back a stored subscription. */
-    public void restore(Subscription subscription) {
-        put(subscription);
+    public void restore(SubscriptionRow stored) {
+        put(stored.subscription());
+        setReplay(stored.subscription().filter().text(), stored.replay());
     }
 
     /** Takes back the highest number that was ever given to a message of the client. */
@@ -86,6 +90,22 @@ public final class DurableSession {
     /** Its subscriptions by the text of their filters; a view. */
     public Map<String, Subscription> subscriptions() {
         return Collections.unmodifiableMap(subscriptions);
+    }
+
+    /** The cursors of its pending retained replays, by filter. Callers must not modify the map. */
+    public Map<String, ReplayCursor> replays() {
+        return replays;
+    }
+
+    /** Changes a cursor in memory; null removes it. */
+    public void setReplay(String filter, @Nullable ReplayCursor cursor) {
+        if (cursor != null) {
+            replays = replays.isEmpty() ? new LinkedHashMap<>(2) : replays;
+            replays.put(filter, cursor);
+        } else if (replays.containsKey(filter)) {
+            replays.remove(filter);
+            replays = replays.isEmpty() ? Map.of() : replays;
+        }
     }
 
     public boolean hasSharedSubscription() {
@@ -143,9 +163,15 @@ public final class DurableSession {
      * @return true if the filter is new
      */
     public boolean subscribe(Subscription subscription, Effects effects) {
+        return subscribe(subscription, null, effects);
+    }
+
+    /** The same, with a replay cursor to store if the subscription changes. */
+    public boolean subscribe(
+            Subscription subscription, @Nullable ReplayCursor replay, Effects effects) {
         Subscription before = put(subscription);
         if (!subscription.equals(before)) {
-            effects.append(new SubscriptionSaved(row.session(), subscription));
+            effects.append(new SubscriptionSaved(row.session(), subscription, replay));
         }
         return before == null;
     }

@@ -72,7 +72,14 @@ final class ClientCommands {
         broadcasts.catchUp(List.of(client));
         ClientEffects effects = new ClientEffects(shard, client);
         List<ReasonCode> reasons = new ArrayList<>();
-        List<Subscription> retained = new ArrayList<>();
+        Subscribed subscribed =
+                new Subscribed(
+                        client,
+                        session,
+                        () ->
+                                response.accept(
+                                        new Suback(command.packetId(), reasons))); // [MQTT-3.8.4-1]
+
         for (SubscribeCommand.Item item : command.items()) {
             switch (item) {
                 case SubscribeCommand.Refused refused -> reasons.add(refused.reason());
@@ -83,20 +90,18 @@ final class ClientCommands {
                         reasons.add(refusal);
                         continue;
                     }
-                    boolean isNew = session.subscribe(subscription, effects);
+                    RetainedFeed.of(shard, client, session, scheduler)
+                            .subscribe(subscription, subscribed, effects);
+                    subscribed.filters.add(subscription.filter().text());
                     shard.sessionQuota().count(client);
                     shard.trie().subscribe(client.requireSubscriber(), subscription);
-                    if (subscription.wantsRetained(isNew)) {
-                        retained.add(subscription);
-                    }
+
                     reasons.add(ReasonCode.granted(subscription.options().maximumQos()));
                 }
             }
         }
         effects.flush();
-        Suback suback = new Suback(command.packetId(), reasons); // [MQTT-3.8.4-1]
-        Subscribed subscribed =
-                new Subscribed(client, session, () -> response.accept(suback), retained);
+
         shard.routeAnnouncer().await(shard.number(), () -> onLoop(subscribed::arrive));
         shard.journal().whenDurable(subscribed::arrive);
     }
@@ -106,28 +111,27 @@ final class ClientCommands {
         private final Client client;
         private final DurableSession session;
         private final Runnable respond;
-        private final List<Subscription> retained;
+        private final List<String> filters = new ArrayList<>();
         private int awaited = 2;
 
-        Subscribed(
-                Client client,
-                DurableSession session,
-                Runnable respond,
-                List<Subscription> retained) {
+        Subscribed(Client client, DurableSession session, Runnable respond) {
             this.client = client;
             this.session = session;
             this.respond = respond;
-            this.retained = retained;
         }
 
         void arrive() {
             if (--awaited > 0) {
                 return;
             }
-            respond.run();
-            if (!retained.isEmpty()) { // also for who has left: the filter is no longer new
-                feed(client, session, retained);
+            if (!session.equals(client.session)) {
+                respond.run();
+                return;
             }
+            if (shard.journal().takesMore()) {
+                broadcasts.catchUp(List.of(client));
+            }
+            RetainedFeed.of(shard, client, session, scheduler).confirm(this, filters, respond);
         }
     }
 
@@ -139,13 +143,8 @@ final class ClientCommands {
         }
     }
 
-    private void feed(Client client, DurableSession session, List<Subscription> subscriptions) {
-        if (client.session == session) {
-            if (shard.journal().takesMore()) {
-                broadcasts.catchUp(List.of(client));
-            }
-            RetainedFeed.of(shard, client, session, scheduler).add(subscriptions);
-        }
+    void resumeReplay(Client client) {
+        scheduler.resumeReplay(client);
     }
 
     void packets(Client client, DurableSession session, List<Packet> packets) {
@@ -205,7 +204,11 @@ final class ClientCommands {
         shard.journal().requireRoom();
         broadcasts.catchUp(List.of(client));
         List<ReasonCode> reasons = new ArrayList<>();
+        RetainedFeed feed = RetainedFeed.pending(shard, client, scheduler);
         for (String filter : filters) {
+            if (feed != null) {
+                feed.unsubscribe(filter);
+            }
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
                 shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());

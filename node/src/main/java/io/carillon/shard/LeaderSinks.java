@@ -93,10 +93,7 @@ final class LeaderSinks {
                         : stored.session.with(wanted.holdsBack(), stored.session.paused());
         Client client = sessions.save(wanted.inStore() ? now.migrated() : now);
         DurableSession session = client.requireSubscriber().session();
-        if (subscriptions.stream()
-                .anyMatch(each -> !session.subscriptions().containsKey(each.filter().text()))) {
-            session.subscriptions().values().forEach(each -> queue(now).covered.add(each.filter()));
-        }
+
         List<String> stale = new ArrayList<>(session.subscriptions().keySet());
         subscriptions.forEach(each -> stale.remove(each.filter().text()));
         commands.subscribe(
@@ -187,6 +184,7 @@ final class LeaderSinks {
     void awaitMessages(SinkSession session, CompletableFuture<Long> done) {
         SinkQueue queue = queue(session);
         Outbox outbox = outbox(session);
+        commands.resumeReplay(client(session));
         Runnable answer = () -> done.complete(queue.session.paused() ? 0 : outbox.readable());
         if (queue.session.paused() || outbox.readable() == 0) {
             queue.whenWoken(answer);

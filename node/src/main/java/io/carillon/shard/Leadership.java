@@ -14,8 +14,6 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
-import io.carillon.shard.api.RetainedPage;
-import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.WorkQueueSpec;
@@ -40,11 +38,9 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.work.WorkQueues;
-import io.carillon.storage.StorageException;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.Iterator;
-import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -468,15 +464,6 @@ final class Leadership {
 
     RetainedStore retained() {
         return retaining;
-    }
-
-    RetainedPage read(RetainedQuery query) {
-        try {
-            return retaining.read(query);
-        } catch (StorageException e) {
-            LOG.error("retained messages can't be read: {}", message(e));
-            return new RetainedPage(List.of(), query.next(null)); // other shards may have theirs
-        }
     }
 
     /** Whatever fails is told to its sender; what should not have failed is told to people too. */

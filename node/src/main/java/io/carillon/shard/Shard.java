@@ -17,6 +17,7 @@ import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.Spaces;
 import io.carillon.shard.store.StateWriter;
 import io.carillon.storage.Batch;
+import io.carillon.storage.StorageException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Shard implements ShardMachine<ShardRecord> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final long READ_ERROR_LOG_MILLIS = 60_000;
 
     private static final int LOGGED_SESSIONS_MIN = 1_000;
 
@@ -38,6 +40,8 @@ final class Shard implements ShardMachine<ShardRecord> {
     private final StateWriter writer;
     private final ShardInbox inbox;
     private @Nullable Leadership leadership;
+
+    private long readErrorLoggedMillis;
 
     /** One that is still loading its sessions; the inbox holds all requests meanwhile. */
     private @Nullable Leadership loading;
@@ -318,18 +322,25 @@ final class Shard implements ShardMachine<ShardRecord> {
                 });
     }
 
-    /**
-     * Null if this node does not lead the shard, or can't write what has to be readable first: to
-     * be asked for again.
-     */
+    /** Null if this node does not lead the shard or cannot read it now; the caller retries. */
     @Nullable RetainedPage read(RetainedQuery query) {
         if (leadership == null) {
             return null;
         }
         try {
-            return leadership.read(query);
+            return leadership.retained().read(query);
         } catch (ShardStopped e) {
             LOG.debug("cannot read shard {}: {}", site.number(), e.getMessage());
+            return null;
+        } catch (StorageException e) {
+            long now = leadership.context().now();
+            if (Math.abs(now - readErrorLoggedMillis) >= READ_ERROR_LOG_MILLIS) {
+                readErrorLoggedMillis = now;
+                LOG.error(
+                        "shard {}: cannot read retained messages: {}; replays keep retrying; check the disk",
+                        site.number(),
+                        e.getMessage());
+            }
             return null;
         }
     }

@@ -5,6 +5,7 @@ import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.ShardHash;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.Watcher;
@@ -368,11 +369,12 @@ public final class Shards implements SessionOwner, RetainedSource {
         readLed(
                 query,
                 found -> {
-                    // Where nobody else can have it, other shards may have theirs.
-                    RetainedPage page =
-                            found == null ? new RetainedPage(List.of(), query.next(null)) : found;
+                    RetainedPage page = found == null ? RetainedPage.unavailable(query) : found;
                     RetainedQuery next = page.next();
-                    if (page.rows().isEmpty() && next != null && next.after() == null) {
+                    if (!page.stalled()
+                            && page.rows().isEmpty()
+                            && next != null
+                            && next.after() == null) {
                         readInTurn(next, sink); // the reader need not hear of each empty shard
                     } else {
                         sink.accept(page);
@@ -405,7 +407,6 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     public static int number(String key, int count) {
-        int hash = key.hashCode() * 0x9E3779B9;
-        return Math.floorMod(hash ^ hash >>> 16, count);
+        return ShardHash.shardOf(key, count);
     }
 }

@@ -85,6 +85,18 @@ class RowsFuzzTest {
                                 Rows.encode(new RetainedRow(MESSAGE, QoS.AT_LEAST_ONCE, author))),
                         seed(SUBSCRIPTION, Rows.encode(subscription)),
                         seed(
+                                SUBSCRIPTION,
+                                Rows.encode(
+                                        new SubscriptionRow(
+                                                subscription,
+                                                ReplayCursor.START
+                                                        .completing(
+                                                                List.of(
+                                                                        new ReplayCursor.Partition(
+                                                                                4, 1)))
+                                                        .past(MESSAGE.topic(), 16)
+                                                        .skipping("a/b")))),
+                        seed(
                                 CHUNK,
                                 ChunkRows.encode(new Chunk(1, 9, entries, new int[] {0, 1, 0, 0}))),
                         seed(BLOCK, ChunkRows.encode(List.of(MESSAGE, MESSAGE))),
@@ -131,7 +143,7 @@ class RowsFuzzTest {
         switch (kind) {
             case RETAINED -> same(row, Rows::decodeRetained, Rows::encode);
             case SUBSCRIPTION ->
-                    same(row, bytes -> Rows.decodeSubscription(FILTER, bytes), Rows::encode);
+                    same(row, bytes -> Rows.decodeSubscriptionRow(FILTER, bytes), Rows::encode);
             case SESSION -> same(row, bytes -> Rows.decodeSession(7, bytes), Rows::encode);
             case CHUNK -> sameBytes(row, RowsFuzzTest::chunk, ChunkRows::encode);
             case BLOCK -> block(row);

@@ -22,6 +22,9 @@ final class DeliveryRecord {
     /** The newest by topic, of what came because it is retained, or is to be from then on. */
     final Map<String, Integer> gotRetained = new LinkedHashMap<>();
 
+    /** Messages that arrived with the retain flag. */
+    int replayed;
+
     private final Map<String, Integer> newest = new HashMap<>();
 
     DeliveryRecord(World world, Ledger ledger, Profile profile, Subscriptions subscriptions) {
@@ -66,6 +69,7 @@ final class DeliveryRecord {
 
     private void retained(Ledger.Sent message) {
         gotRetained.put(message.topic, message.number);
+        replayed++;
         if (!message.isRetained() || !subscriptions.wantRetained(message.topic)) {
             world.bad("P6: " + profile.id() + " got as retained " + message);
         }

@@ -1,16 +1,21 @@
 package io.carillon.simulation;
 
+import io.carillon.mqtt.packet.Subscribe;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that retained messages come after SUBACK, if the client asked for them and nothing goes
- * on; or else what has been published in its place.
+ * Checks that a subscription receives the retained messages, or newer ones: promptly if nothing
+ * fails, and otherwise once the cluster and the connection have recovered.
  */
 final class FeedCheck {
     private static final long FEED_MILLIS = 1_000;
 
     /** So long after a message is acknowledged it has come, live or retained. */
     private static final long LATE_MILLIS = 500;
+
+    /** Longer than the pause between two reads of an unavailable shard. */
+    private static final long RECOVERY_MILLIS = 5_000;
 
     private final World world;
     private final SimClient client;
@@ -23,26 +28,41 @@ final class FeedCheck {
         this.retained = new RetainedState(ledger);
     }
 
+    /** From SUBSCRIBE on, a live message may take the place of a retained one. */
+    void requested(Subscribe packet) {
+        for (Profile.Wish wish : client.profile.wishes()) {
+            if (wish.filter().equals(packet.requests().getFirst().filter())
+                    && wish.isReplayed(client.profile.version())) {
+                begun++;
+                client.book.gotRetained.keySet().removeIf(wish::matches);
+            }
+        }
+    }
+
     /** A SUBACK has come just now: all that was retained before comes, or what is by then. */
     void begin(Profile.Wish wish, SimConnection over) {
         long nowMillis = world.now();
-        begun++;
         int number = begun;
-        client.book.gotRetained.keySet().removeIf(wish::matches);
         world.in(FEED_MILLIS, () -> judge(wish, over, nowMillis, number));
     }
 
-    private void judge(Profile.Wish wish, SimConnection over, long sinceMillis, int number) {
-        boolean isJudged =
-                number == begun // or what came for this one is forgotten, and comes again
-                        && over.equals(client.connection())
-                        && client.subscriptions.standSince(wish, sinceMillis)
-                        && world.isQuietSince(sinceMillis);
-        if (!isJudged) {
-            return;
+    private void judge(
+            Profile.Wish wish, @Nullable SimConnection over, long sinceMillis, int number) {
+        if (number != begun || !client.subscriptions.standSince(wish, sinceMillis)) {
+            return; // replaced, unsubscribed, or the session has ended
         }
-        // Also what was under way at SUBSCRIBE.
-        long beforeMillis = world.now() - LATE_MILLIS;
+        boolean connected = over != null && over.equals(client.connection()) && client.isIn();
+        if (connected && world.isQuietSince(sinceMillis)) {
+            check(wish, world.now() - LATE_MILLIS); // also what was in flight at SUBSCRIBE
+        } else if (connected && world.isQuietSince(world.now() - RECOVERY_MILLIS)) {
+            check(wish, sinceMillis);
+        } else {
+            SimConnection current = client.isIn() ? client.connection() : null;
+            world.in(FEED_MILLIS, () -> judge(wish, current, sinceMillis, number));
+        }
+    }
+
+    private void check(Profile.Wish wish, long beforeMillis) {
         Map<String, Integer> got = client.book.gotRetained;
         for (String topic : retained.topics()) {
             Ledger.Sent missing =
@@ -52,7 +72,7 @@ final class FeedCheck {
             if (missing != null) {
                 world.bad(
                         "P6: "
-                                + over
+                                + client
                                 + " asked for what is retained, and got "
                                 + got.get(topic)
                                 + ", not "

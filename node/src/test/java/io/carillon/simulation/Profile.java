@@ -44,6 +44,10 @@ record Profile(
                     : SubscriptionOptions.of(qos);
         }
 
+        boolean isReplayed(MqttVersion version) {
+            return retained(version) == RetainHandling.ALWAYS && !isShared();
+        }
+
         /** When it has retained messages sent. */
         RetainHandling retained(MqttVersion version) {
             return options(version).retainHandling();

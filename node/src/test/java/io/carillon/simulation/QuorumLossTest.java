@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,6 +82,67 @@ class QuorumLossTest {
                 () -> once.isAccepted() && affected.book.got.containsKey(once.number));
         assertEquals(List.of(), simulation.world().bad);
         nodes.forEach(each -> assertEquals(0, each.lapses() + each.failures(), each.toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void retainedReplayServesTheOtherShardsAndCompletesLater(boolean persistent) {
+        List<SimNode> dead =
+                nodes.stream().filter(each -> each.holds(DEAD_SHARD)).limit(2).toList();
+        List<Integer> live =
+                IntStream.range(0, NodeSettings.SHARDS)
+                        .filter(shard -> !dead.stream().allMatch(each -> each.holds(shard)))
+                        .boxed()
+                        .toList();
+        SimNode node =
+                nodes.stream()
+                        .filter(each -> !each.holds(DEAD_SHARD) && !each.holds(live.getFirst()))
+                        .findFirst()
+                        .orElseThrow();
+        SimClient publisher = simulation.connect(node, "p", false);
+        simulation.await("the publisher connects", 5_000, publisher::isIn);
+        for (int shard = 0; shard < NodeSettings.SHARDS; shard++) {
+            publish(publisher, name(node, "r/", shard), QoS.EXACTLY_ONCE, Ledger.Kind.BE_RETAINED);
+            simulation.await("the message is retained", 5_000, publisher::isDone);
+        }
+        dead.forEach(SimNode::crash);
+        simulation.pass(15_000);
+
+        List<Profile.Wish> wishes =
+                List.of(new Profile.Wish("r/#", QoS.EXACTLY_ONCE, RetainHandling.ALWAYS));
+        Profile profile =
+                new Profile(
+                        name(node, "s", live.getFirst()),
+                        MqttVersion.V5,
+                        persistent ? Profile.LASTING : 0,
+                        Profile.NO_WILL,
+                        wishes,
+                        false);
+        SimClient subscriber = new SimClient(simulation.world(), simulation.ledger(), profile);
+        subscriber.connect(node, false);
+        Map<String, Integer> got = subscriber.book.gotRetained;
+        simulation.await(
+                "the available shards are replayed", 1_000, () -> got.size() == live.size());
+
+        simulation.pass(15_000);
+
+        // The subscriber's own shard changes its leader too.
+        SimNode leader =
+                nodes.stream()
+                        .filter(each -> each.isUp() && each.leads(live.getFirst()))
+                        .findFirst()
+                        .orElseThrow();
+        leader.crash();
+        simulation.boot(leader);
+        dead.forEach(simulation::boot);
+        simulation.await(
+                "the replay completes",
+                30_000,
+                () -> got.containsKey(name(node, "r/", DEAD_SHARD)));
+        simulation.pass(5_000);
+        assertEquals(NodeSettings.SHARDS, got.size());
+        assertEquals(NodeSettings.SHARDS, subscriber.book.replayed, "nothing is repeated");
+        assertEquals(List.of(), simulation.world().bad);
     }
 
     private Ledger.Sent publish(SimClient client, String topic, QoS qos, Ledger.Kind kind) {

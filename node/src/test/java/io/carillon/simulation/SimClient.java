@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Unsuback;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +139,9 @@ final class SimClient {
     private void send(Packet packet) {
         SimConnection conn = connection();
         if (conn != null) {
+            if (packet instanceof Subscribe subscribe) {
+                feeds.requested(subscribe);
+            }
             conn.send(packet);
         }
     }
@@ -190,7 +193,7 @@ final class SimClient {
         Profile.Wish wish = subscriptions.subscribed(suback);
         if (wish == null) {
             leave(Presence.Leaving.VANISH);
-        } else if (wish.retained(profile.version()) == RetainHandling.ALWAYS && !wish.isShared()) {
+        } else if (wish.isReplayed(profile.version())) {
             feeds.begin(wish, from);
         }
     }

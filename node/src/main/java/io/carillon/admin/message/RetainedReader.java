@@ -68,7 +68,9 @@ final class RetainedReader {
         shards.readLed(query, read::complete);
         RetainedPage page = Await.answer(read);
         if (page == null) {
-            throw new Refused(Code.FAILED_PRECONDITION, "this node does not lead shard " + shard);
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "this node does not lead shard " + shard + " or cannot read it");
         }
         rows.addAll(page.rows());
         next = page.next();

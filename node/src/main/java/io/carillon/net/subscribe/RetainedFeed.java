@@ -5,54 +5,78 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.RouteBarrier;
+import io.carillon.record.ReplayCursor;
 import io.carillon.record.RetainedRow;
 import io.carillon.retain.RetainedLookups;
 import io.carillon.retain.RetainedLookups.Lookup;
+import io.carillon.shard.api.ReplayScan;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
-import java.util.ArrayDeque;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings retained messages to new subscriptions of a transient session: page by page, of which the
- * next is read meanwhile, and no more than the client has taken. Subscriptions are served one after
- * the other, each at most once for every SUBSCRIBE and together at most as many as there are.
+ * Replays retained messages to the new subscriptions of a transient session, one subscription at a
+ * time and as fast as the client consumes them. It holds one page and reads one ahead.
  */
 @OnEventLoop
 public final class RetainedFeed {
-    /** So many messages may wait in the session for more retained ones to be added. */
+    /** The replay pauses while the session has this many queued messages. */
     public static final int WAITING_MAX = 64;
 
     private final ClientConnection connection;
     private final List<RetainedSource> sources;
     private final RouteBarrier stored;
     private final TransientSubscriber session;
-
     private final RetainedLookups lookups = new RetainedLookups();
-    private @Nullable Lookup lookup;
-    private final Queue<RetainedSource> sourcesLeft = new ArrayDeque<>(2);
-    private @Nullable RetainedSource source;
-    private @Nullable RetainedQuery query;
-    private Iterator<RetainedRow> rows = List.<RetainedRow>of().iterator();
-    private boolean reading;
-    private @Nullable Page ahead;
 
-    /** What {@link #rows} was asked for with, and the last topic of it that was delivered. */
-    private @Nullable RetainedQuery asked;
+    /** The cursors of postponed look-ups, by filter. */
+    private final Map<String, List<ReplayCursor>> postponed = new HashMap<>(0);
 
-    private @Nullable Topic delivered;
+    private @Nullable Pass pass;
 
-    /** Numbers what is read: a page that is not the last one asked for came too late. */
-    private long reads;
+    /** A read or the barrier is in flight. */
+    private boolean busy;
 
-    private record Page(RetainedQuery asked, RetainedPage content) {}
+    /** A delivered message may not be retained yet, so the next read waits for the barrier. */
+    private boolean outdated;
+
+    /** The current look-up. */
+    private static final class Pass {
+        final Lookup lookup;
+
+        /** One per source. They point past {@link #page}. */
+        final List<ReplayCursor> cursors;
+
+        final List<ReplayScan> scans;
+        @Nullable Page page;
+        @Nullable Page ahead;
+        int consumed;
+
+        Pass(Lookup lookup, List<ReplayCursor> cursors, List<RetainedSource> sources) {
+            this.lookup = lookup;
+            this.cursors = new ArrayList<>(cursors);
+            this.scans =
+                    sources.stream().map(each -> new ReplayScan(each, lookup.filter())).toList();
+        }
+
+        void seek(Page in, int row) {
+            cursors.set(
+                    in.source(),
+                    scans.get(in.source()).advance(in.from(), in.asked(), in.content(), row));
+        }
+    }
+
+    private record Page(int source, ReplayCursor from, RetainedQuery asked, RetainedPage content) {}
 
     /**
-     * A feed that has nothing to bring.
+     * Creates an idle feed.
      *
      * @param stored runs a task once messages that were delivered by now are retained
      */
@@ -67,64 +91,54 @@ public final class RetainedFeed {
         this.session = session;
     }
 
-    /** Looks up what is retained for a subscription, after those that wait. */
+    /** Starts or restarts the replay of a subscription, after those that are pending. */
     void add(Subscription added) {
+        cancel(added.filter().text());
         lookups.add(added);
+        if (lookups.clearSuperseded(added.filter())) {
+            discardPages();
+        }
+    }
+
+    void cancel(String filter) {
+        lookups.remove(filter);
+        postponed.remove(filter);
+        if (pass != null && pass.lookup.key().equals(filter)) {
+            pass = null;
+        }
     }
 
     void seen(Topic topic) {
-        if (lookup != null && !lookups.supersede(topic, RetainedLookups.TOPICS_MAX)) {
-            reread();
+        if ((pass != null || !lookups.isEmpty())
+                && !lookups.supersede(topic, RetainedLookups.TOPICS_MAX)) {
+            discardPages();
         }
     }
 
     void missed(Topic topic) {
-        lookups.missed(topic, session.subscriptions());
-    }
-
-    /** Whatever was read may be old: the rest is read again once it holds what was delivered. */
-    private void reread() {
-        rows = List.<RetainedRow>of().iterator();
-        ahead = null;
-        if (asked != null) {
-            query = delivered == null ? asked : asked.continueAfter(delivered);
+        if (lookups.isSuperseded(topic)) {
+            discardPages();
         }
-        readOnceStored();
+        lookups.missed(topic, session.subscriptions(), this::add);
     }
 
-    private void readOnceStored() {
-        reading = true;
-        long number = ++reads;
-        stored.await(() -> connection.deliveryLoop().post(() -> readAgain(number)));
-    }
-
-    private void readAgain(long number) {
-        if (number == reads) {
-            reading = false;
-            read();
-            sendNext();
+    private void discardPages() {
+        outdated = true;
+        Pass current = pass;
+        if (current != null) {
+            if (current.page != null) {
+                current.seek(current.page, current.consumed);
+            }
+            current.page = null;
+            current.ahead = null;
         }
     }
 
-    /** Goes on as far as there is room. */
+    /** Continues while the session has capacity. Runs for each acknowledgement. */
     void sendNext() {
         while (session.hasRoom()) {
-            Lookup current = lookup;
-            if (current == null) {
-                if (reading || !begin()) { // a page for the one before may still come
-                    return;
-                }
-            } else if (!session.subscribed(current.subscription().filter().text())) {
-                lookup = null;
-                ahead = null;
-            } else if (rows.hasNext()) {
-                deliver(rows.next(), current);
-            } else if (ahead != null) {
-                turn(ahead);
-            } else if (reading) {
+            if (!(pass == null ? begin() : step(pass))) {
                 return;
-            } else {
-                readOn();
             }
         }
     }
@@ -132,76 +146,116 @@ public final class RetainedFeed {
     private boolean begin() {
         Lookup next = lookups.isEmpty() ? null : lookups.poll(session.subscriptions());
         if (next == null) {
-            return false; // the common case: this runs for each acknowledgement
+            return false;
         }
-        lookup = next;
-        lookups.clearSuperseded();
-        sourcesLeft.clear();
-        sourcesLeft.addAll(sources);
-        source = null;
-        query = null;
-        asked = null;
-        delivered = null;
-        rows = List.<RetainedRow>of().iterator();
-        if (next.missed()) {
-            readOnceStored();
+        List<ReplayCursor> cursors = next.missed() ? null : postponed.remove(next.key());
+        if (session.subscribed(next.key())) {
+            pass =
+                    new Pass(
+                            next,
+                            cursors == null
+                                    ? Collections.nCopies(sources.size(), ReplayCursor.START)
+                                    : cursors,
+                            sources);
+            outdated |= next.missed();
         }
         return true;
     }
 
-    private void deliver(RetainedRow row, Lookup to) {
-        delivered = row.message().topic();
+    /** Returns false if the replay has to wait. */
+    private boolean step(Pass current) {
+        Page page = current.page;
+        if (page != null && current.consumed < page.content().rows().size()) {
+            return deliver(page.content().rows().get(current.consumed), current);
+        }
+        Page ahead = current.ahead;
+        if (ahead != null) {
+            current.page = ahead;
+            current.ahead = null;
+            current.consumed = 0;
+            current.seek(ahead, ahead.content().rows().size());
+            read(current);
+        } else if (busy) {
+            return false;
+        } else if (outdated) {
+            outdated = false;
+            busy = true;
+            stored.await(() -> connection.deliveryLoop().post(this::proceed));
+        } else if (!read(current)) {
+            finish(current);
+        }
+        return true;
+    }
+
+    private boolean deliver(RetainedRow row, Pass current) {
+        if (!session.hasRoomFor(row.message())) {
+            return false;
+        }
+        current.consumed++;
         if (!lookups.isSuperseded(row.message().topic())) {
-            boolean asNew = to.subscription().filter().equals(to.filter());
-            session.deliverRetained(row.message(), row.qos(), to.subscription(), asNew);
+            Subscription subscription = current.lookup.subscription();
+            boolean asNew = subscription.filter().equals(current.lookup.filter());
+            session.deliverRetained(row.message(), row.qos(), subscription, asNew);
         }
+        return true;
     }
 
-    private void readOn() {
-        if (query == null) {
-            source = sourcesLeft.poll();
-            if (source == null || lookup == null) {
-                lookup = null;
-                return;
+    /** Requests the next page; returns false if the pass has none. */
+    private boolean read(Pass current) {
+        for (int i = 0; i < sources.size(); i++) {
+            int source = i;
+            ReplayCursor from = current.cursors.get(source);
+            RetainedQuery query = current.scans.get(source).query(from);
+            if (query != null) {
+                busy = true;
+                sources.get(source)
+                        .read(query, page -> post(current, new Page(source, from, query, page)));
+                return true;
             }
-            query = source.retained(lookup.filter());
-            asked = null;
-            delivered = null;
         }
-        read();
+        return false;
     }
 
-    private void read() {
-        RetainedQuery next = query;
-        if (source != null && next != null) {
-            reading = true;
-            long number = ++reads;
-            source.read(
-                    next,
-                    page ->
-                            connection
-                                    .deliveryLoop()
-                                    .post(() -> take(number, new Page(next, page))));
-        }
+    private void post(Pass reader, Page page) {
+        connection
+                .deliveryLoop()
+                .post(
+                        () -> {
+                            reader.ahead = outdated ? null : page;
+                            proceed();
+                        });
     }
 
-    private void take(long number, Page page) {
-        if (number != reads) {
-            return;
-        }
-        reading = false;
-        if (lookup != null) {
-            ahead = page;
-        }
+    private void proceed() {
+        busy = false;
         sendNext();
     }
 
-    private void turn(Page page) {
-        ahead = null;
-        asked = page.asked();
-        delivered = null;
-        rows = page.content().rows().iterator();
-        query = page.content().next();
-        read();
+    private void finish(Pass current) {
+        pass = null;
+        if (current.scans.stream().anyMatch(ReplayScan::hasGaps)) {
+            if (!current.lookup.missed()) {
+                postponed.put(current.lookup.key(), current.cursors);
+            }
+            lookups.postpone(current.lookup, this::scheduleRetry);
+        } else if (lookups.isEmpty()) {
+            lookups.reset();
+        }
+    }
+
+    private void scheduleRetry(long millis) {
+        Runnable retry =
+                () -> {
+                    lookups.retry();
+                    sendNext();
+                };
+        var _ =
+                connection
+                        .deliveryLoop()
+                        .loop()
+                        .schedule(
+                                () -> connection.deliveryLoop().post(retry),
+                                millis,
+                                TimeUnit.MILLISECONDS);
     }
 }

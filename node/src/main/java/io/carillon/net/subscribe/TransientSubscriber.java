@@ -103,6 +103,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         feed.sendNext();
     }
 
+    void cancelRetained(String filter) {
+        if (retained != null) {
+            retained.cancel(filter);
+        }
+    }
+
     @Override
     public int deliveryLoop() {
         return connection.deliveryLoop().index();
@@ -326,6 +332,11 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return online
                 && !connection.out().congested()
                 && session.waiting() < RetainedFeed.WAITING_MAX;
+    }
+
+    /** False if queueing the message would drop it or another one, and waiting would avoid that. */
+    boolean hasRoomFor(Message message) {
+        return session.waiting() == 0 || !session.isFullFor(message.bytes());
     }
 
     boolean subscribed(String filter) {

@@ -169,6 +169,7 @@ final class TransientSubscriptions {
             Subscription removed = session.unsubscribe(filter);
             if (removed != null) {
                 broker.topics().unsubscribe(subscriber, removed.filter());
+                subscriber.cancelRetained(filter);
                 leaveWorkQueue(filter);
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);

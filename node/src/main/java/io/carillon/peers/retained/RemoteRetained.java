@@ -16,6 +16,7 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -29,15 +30,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up retained messages at the leaders of their shards. Where none is known, or it does not
- * answer, the look-up waits some seconds and then goes on without that shard, which is logged.
+ * Looks up retained messages at the leaders of their shards. If a shard has no leader, or it does
+ * not respond, the page is stalled: the caller reads the other shards and retries later.
  */
 @AnyThread
 public final class RemoteRetained implements RetainedSource {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.retained");
     private static final long ASK_MILLIS = 2_000;
     private static final long RETRY_MILLIS = 100;
-    private static final int TRIES_MAX = 100;
+    private static final int TRIES_MAX = 2;
 
     /**
      * Reads in flight per leader. Without a limit, a subscribe storm makes them time out, and their
@@ -51,6 +52,9 @@ public final class RemoteRetained implements RetainedSource {
     private final ShardLeaders leaders;
     private final IntPredicate unavailable;
     private final Map<NodeId, Window> windows = new HashMap<>();
+
+    /** The shards whose current outage was logged. */
+    private final BitSet logged = new BitSet();
 
     private static final class Window {
         /** At most one per session. */
@@ -101,6 +105,7 @@ public final class RemoteRetained implements RetainedSource {
             later(reading);
             return;
         }
+        logged.clear(query.shard());
         Window window = windows.computeIfAbsent(leader, _ -> new Window());
         if (window.inFlight == WINDOW) {
             window.waiting.add(reading);
@@ -161,7 +166,11 @@ public final class RemoteRetained implements RetainedSource {
         if (!(answer instanceof RetainedRows(var rows, var left, String after))
                 || left.size() == asked.size() && rows.isEmpty()) {
             LOG.debug("cannot read the retained messages of shard {}", asked.getFirst(), failure);
-            later(reading);
+            if (failure == null) {
+                later(reading);
+            } else {
+                stall(reading);
+            }
             return;
         }
         RetainedQuery next =
@@ -179,13 +188,18 @@ public final class RemoteRetained implements RetainedSource {
             loop.schedule(RETRY_MILLIS, () -> read(reading.again()));
             return;
         }
-        RetainedQuery query = reading.query();
-        LOG.warn(
-                "retained messages of shard {} are missing for a subscription to {}: no node leads"
-                        + " the shard",
-                query.shard(),
-                query.filter());
-        reading.sink().accept(new RetainedPage(List.of(), query.next(null)));
+        stall(reading);
+    }
+
+    private void stall(Reading reading) {
+        int shard = reading.query().shard();
+        if (unavailable.test(shard) && !logged.get(shard)) {
+            logged.set(shard);
+            LOG.warn(
+                    "shard {} has no leader; new subscriptions receive its retained messages once its quorum is restored",
+                    shard);
+        }
+        reading.sink().accept(RetainedPage.unavailable(reading.query()));
     }
 
     /** The shards of that leader first, in their order, behind the one that is read now. */

@@ -22,15 +22,10 @@ public record RetainedQuery(TopicFilter filter, List<Integer> shards, @Nullable 
         return shards.getFirst();
     }
 
-    /** What to ask for the rest of a shard, behind a topic of it. */
-    public RetainedQuery continueAfter(Topic last) {
-        return new RetainedQuery(filter, shards, last);
-    }
-
     /** What to ask next, once a shard's page ended behind that topic, or at its end (null). */
     public @Nullable RetainedQuery next(@Nullable Topic last) {
         if (last != null) {
-            return continueAfter(last);
+            return new RetainedQuery(filter, shards, last);
         }
         return shards.size() == 1
                 ? null

@@ -13,7 +13,7 @@ public interface RetainedSource {
     /**
      * Reads a page; must not block.
      *
-     * @param sink called once, on any thread; an unreadable source gives an empty last page
+     * @param sink called once, on any thread; an unreadable shard gives a stalled page
      */
     void read(RetainedQuery query, Consumer<RetainedPage> sink);
 }

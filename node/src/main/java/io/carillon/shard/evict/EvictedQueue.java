@@ -10,6 +10,7 @@ import io.carillon.session.QueueSize;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.StateReader;
 import io.carillon.topic.Target;
@@ -88,6 +89,9 @@ final class EvictedQueue {
             shard.decided(client, broadcast.message().topic(), qos, DropRecord.Reason.QUEUE_FULL);
         } else {
             shard.queues().add(row.session().session(), queued);
+            if (broadcast.retain() && !session.replays().isEmpty()) {
+                new ReplayProgress(shard, session).supersede(broadcast.message().topic());
+            }
             shard.metrics().queued.increment();
         }
     }

@@ -118,6 +118,7 @@ public final class Evictor {
     }
 
     private static boolean isIdle(Client client) {
-        return client.feed == null && !client.requireSubscriber().session().inbound().isRouting();
+        return (client.feed == null || client.feed.isEvictable())
+                && !client.requireSubscriber().session().inbound().isRouting();
     }
 }

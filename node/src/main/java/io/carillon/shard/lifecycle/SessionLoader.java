@@ -1,7 +1,7 @@
 package io.carillon.shard.lifecycle;
 
-import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.SessionRow;
+import io.carillon.record.SubscriptionRow;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
@@ -129,10 +129,10 @@ public final class SessionLoader {
         }
     }
 
-    private void restoreSubscription(Subscription subscription, long number) {
-        Client client = restoreTo(session -> session.restore(subscription), number);
+    private void restoreSubscription(SubscriptionRow row, long number) {
+        Client client = restoreTo(session -> session.restore(row), number);
         if (client != null) {
-            shard.trie().subscribe(client.requireSubscriber(), subscription);
+            shard.trie().subscribe(client.requireSubscriber(), row.subscription());
         }
     }
 

@@ -267,9 +267,10 @@ final class Placement {
                 });
     }
 
-    private static void seen(Publication publication, Client client) {
-        Client.Feed feed = client.feed;
-        if (feed != null && publication.retain()) {
+    private void seen(Publication publication, Client client) {
+        Client.Feed feed =
+                publication.retain() ? RetainedFeed.pending(shard, client, scheduler) : null;
+        if (feed != null) {
             feed.seen(publication.message().topic());
         }
     }

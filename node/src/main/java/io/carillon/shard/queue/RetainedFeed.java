@@ -1,62 +1,95 @@
 package io.carillon.shard.queue;
 
-import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.record.Author;
-import io.carillon.record.Queued;
+import io.carillon.record.ReplayCursor;
 import io.carillon.record.RetainedRow;
 import io.carillon.retain.RetainedLookups;
 import io.carillon.retain.RetainedLookups.Lookup;
 import io.carillon.session.DurableSession;
+import io.carillon.session.Effects;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ReplayScan;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.state.Client;
-import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.state.SinkQueue;
-import io.carillon.topic.TopicSets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the retained messages of new subscriptions to a durable session, page by page: only as
- * many as the queue has room for, so that neither fills up memory nor displaces other messages. It
- * goes on while the client is away.
+ * Replays retained messages into the queue of a durable session, page by page as it has capacity.
+ * After a restart, failover or eviction, a new feed resumes from the stored cursors.
+ *
+ * <p>SUBACK promises the replay. An unchanged SUBSCRIBE writes nothing, so its SUBACK waits until
+ * the look-up has found nothing or the cursor is stored, usually with the first queued message.
  */
 public final class RetainedFeed implements Client.Feed {
     private static final long RETRY_MILLIS = 100;
 
-    /** Few while a client is away that may never come back. */
-    private static final int SEEN_AWAY_MAX = 32;
+    /** A slower look-up stores its cursor, so that SUBACK need not wait for it. */
+    private static final long SUBACK_MILLIS_MAX = 250;
+
+    private static final int SUPERSEDED_OFFLINE_MAX = 32;
 
     private final ShardContext shard;
     private final Client client;
     private final DurableSession session;
-    private final SendScheduler scheduler;
+    private final RetainedWriter writer;
+    private final ReplayProgress progress;
     private final RetainedLookups lookups = new RetainedLookups();
-    private @Nullable Lookup lookup;
-    private @Nullable RetainedQuery query;
-    private boolean reading;
 
-    /** Whether more was queued than is remembered: nothing counts that was read before. */
+    /** The SUBSCRIBE of each filter that is not yet durable and known to all nodes. */
+    private final Map<String, Object> unconfirmed = new HashMap<>(0);
+
+    private final List<Runnable> subacks = new ArrayList<>(1);
+    private @Nullable Pass pass;
+
+    /** A read, the barrier or a wait for the log is in flight. */
+    private boolean busy;
+
+    /** A queued message may not be retained yet, so the next read waits for the barrier. */
     private boolean outdated;
+
+    /** Whether SUBACKs have to wait for the commit of a cursor. */
+    private boolean wroteCursors;
+
+    /** The current look-up, and what its next message needs. */
+    private static final class Pass {
+        final Lookup lookup;
+        final ReplayScan scan;
+        int neededBytes;
+        boolean needsConsumer;
+        boolean followsSuback;
+
+        Pass(Lookup lookup, ReplayScan scan) {
+            this.lookup = lookup;
+            this.scan = scan;
+        }
+    }
 
     private RetainedFeed(
             ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
         this.shard = shard;
         this.client = client;
         this.session = session;
-        this.scheduler = scheduler;
+        this.writer = new RetainedWriter(shard, client, session, scheduler);
+        this.progress = new ReplayProgress(shard, session);
+        session.replays().keySet().forEach(filter -> lookups.add(subscription(filter)));
+        this.outdated = !lookups.isEmpty();
     }
 
-    /** The one of a client, which ends when it has brought everything. */
+    /** The client's feed, which removes itself when it is complete. */
     public static RetainedFeed of(
             ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
-        if (client.feed instanceof RetainedFeed running) {
+        if (client.feed instanceof RetainedFeed running && running.session.equals(session)) {
             return running;
         }
         RetainedFeed feed = new RetainedFeed(shard, client, session, scheduler);
@@ -64,206 +97,288 @@ public final class RetainedFeed implements Client.Feed {
         return feed;
     }
 
-    /** What comes for a filter begins anew if it was under way. */
-    public void add(List<Subscription> more) {
-        for (Subscription added : more) {
-            lookups.add(added);
-            if (lookup != null && filterOf(lookup).equals(added.filter().text())) {
-                reset();
+    /** The client's feed, or null if it is owed no retained message. */
+    public static @Nullable RetainedFeed pending(
+            ShardContext shard, Client client, SendScheduler scheduler) {
+        DurableSession session = client.session;
+        return session == null || (client.feed == null && session.replays().isEmpty())
+                ? null
+                : of(shard, client, session, scheduler);
+    }
+
+    /** Subscribes the session. A requested replay starts, or restarts, at {@link #confirm}. */
+    public void subscribe(Subscription subscription, Object request, Effects effects) {
+        String filter = subscription.filter().text();
+        Subscription before = session.subscriptions().get(filter);
+        boolean replay = subscription.wantsRetained(before == null);
+        if (!subscription.equals(before)) {
+            progress.subscribe(
+                    subscription,
+                    replay ? ReplayCursor.START : session.replays().get(filter),
+                    effects);
+        } else if (replay) {
+            progress.restart(filter);
+        }
+        if (replay) {
+            stop(filter);
+            unconfirmed.put(filter, request);
+            outdated |= client.sink() == null && lookups.clearSuperseded(subscription.filter());
+        }
+    }
+
+    /** The request's subscriptions are durable, and all nodes know them. */
+    public void confirm(Object request, List<String> filters, Runnable suback) {
+        for (String filter : filters) {
+            if (unconfirmed.remove(filter, request)) {
+                lookups.add(subscription(filter));
             }
         }
+        subacks.add(suback);
+        if (progress.isSaved() || !progress.isEnabled()) {
+            acknowledge();
+        } else if (subacks.size() == 1) {
+            shard.schedule(SUBACK_MILLIS_MAX, this::subackDue);
+        }
         resume();
+    }
+
+    /**
+     * Ends the replay of a filter that is about to be unsubscribed [MQTT-3.10.4-2]
+     * [MQTT3-3.10.4-2].
+     */
+    public void unsubscribe(String filter) {
+        stop(filter);
+        if (session.replays().containsKey(filter)) {
+            progress.update(filter, null);
+        } else if (client.sink() != null) {
+            progress.exclude(filter);
+        }
+        acknowledge(); // before UNSUBACK
+        shard.later(this::resume);
+    }
+
+    private void stop(String filter) {
+        unconfirmed.remove(filter);
+        lookups.remove(filter);
+        if (pass != null && pass.lookup.key().equals(filter)) {
+            pass = null;
+        }
+    }
+
+    private void subackDue() {
+        if (subacks.isEmpty() || isOver()) {
+            return;
+        }
+        acknowledge();
+        if (!subacks.isEmpty()) {
+            shard.schedule(RETRY_MILLIS, this::subackDue);
+        }
+    }
+
+    /** Stores all pending replays, and sends the waiting SUBACKs once they are durable. */
+    private void acknowledge() {
+        if (shard.journal().isOpen()) {
+            wroteCursors |= progress.saveAll();
+        } else if (!progress.isSaved() && progress.isEnabled()) {
+            return;
+        }
+        List<Runnable> due = List.copyOf(subacks);
+        subacks.clear();
+        due.forEach(wroteCursors ? shard.journal()::whenDurable : Runnable::run);
     }
 
     @Override
     public void seen(Topic topic) {
-        boolean active = reading || client.isConnected() || client.sink() != null;
-        int max = active ? RetainedLookups.TOPICS_MAX : SEEN_AWAY_MAX;
-        outdated |= lookup != null && !lookups.supersede(topic, max);
+        progress.supersede(topic);
+        int max =
+                busy || writer.hasConsumer() ? RetainedLookups.TOPICS_MAX : SUPERSEDED_OFFLINE_MAX;
+        outdated |= !lookups.supersede(topic, max);
     }
 
     @Override
     public void missed(Topic topic) {
-        lookups.missed(topic, session.subscriptions().values());
+        outdated |= lookups.isSuperseded(topic);
+        lookups.missed(topic, session.subscriptions().values(), this::restart);
     }
 
-    /** Goes on if there is something to read and room for it. */
+    private void restart(Subscription subscription) {
+        stop(subscription.filter().text());
+        progress.restart(subscription.filter().text());
+        lookups.add(subscription);
+        lookups.clearSuperseded(subscription.filter());
+        outdated = true;
+    }
+
+    @Override
+    public boolean isEvictable() {
+        return !busy
+                && progress.isSaved()
+                && unconfirmed.isEmpty()
+                && subacks.isEmpty()
+                && !lookups.hasMissed()
+                && (pass == null || !pass.lookup.missed());
+    }
+
     @Override
     public void resume() {
-        Lookup current = next();
-        if (reading) {
+        if (busy || isOver()) {
             return;
         }
-        if (current == null) {
-            client.feed = null;
+        Pass current = pass == null ? begin() : pass;
+        if (current == null || !hasRoom(current)) {
+            if (current != null || unconfirmed.isEmpty()) {
+                acknowledge();
+            }
+            if (current == null && lookups.isEmpty() && unconfirmed.isEmpty()) {
+                client.feed = null;
+            }
             return;
         }
-        if (!hasRoom(current)) {
-            return;
-        }
-        reading = true;
+        busy = true;
         if (!shard.journal().takesMore()) {
-            shard.schedule(RETRY_MILLIS, this::retry);
-            return;
-        }
-        if (outdated) { // what was queued is read only once it is retained
+            shard.schedule(RETRY_MILLIS, this::proceed);
+        } else if (outdated) {
             outdated = false;
-            shard.routeAnnouncer().await(shard.number(), () -> shard.later(this::retry));
-            return;
+            shard.routeAnnouncer().await(shard.number(), () -> shard.later(this::proceed));
+        } else {
+            read(current);
         }
-        RetainedQuery asked = query == null ? shard.retained().retained(current.filter()) : query;
-        shard.retained().read(asked, page -> shard.later(() -> take(page, asked, current)));
     }
 
-    /** What was missed is not to wait in the queue instead, as more would behind it. */
-    private boolean hasRoom(Lookup current) {
+    private @Nullable Pass begin() {
+        Lookup next = lookups.poll(session.subscriptions().values());
+        if (next != null) {
+            pass = new Pass(next, new ReplayScan(shard.retained(), next.filter()));
+            outdated |= next.missed();
+        }
+        return pass;
+    }
+
+    private boolean hasRoom(Pass current) {
         ClientChannel channel = client.channel;
-        return session.outbox().hasRoom()
-                && (!current.missed() || channel != null && !channel.congested());
-    }
-
-    /** The first one that the client has not taken back [MQTT-3.10.4-2] [MQTT3-3.10.4-2]. */
-    private @Nullable Lookup next() {
-        while (lookup == null || !session.subscriptions().containsKey(filterOf(lookup))) {
-            if (lookup != null) {
-                finish(lookup);
-            }
-            lookup = lookups.poll(session.subscriptions().values());
-            if (lookup == null) {
-                return null;
-            }
-            outdated |= lookup.missed(); // it may not be retained yet
+        // A missed update waits for the socket, or later updates would queue up behind it.
+        if (current.lookup.missed() && (channel == null || channel.congested())) {
+            return false;
         }
-        return lookup;
+        // Even with a full queue, a look-up that finds nothing saves a commit.
+        return current.neededBytes == 0
+                || (writer.hasRoom(current.neededBytes)
+                        && (!current.needsConsumer || writer.hasConsumer()));
     }
 
-    private static String filterOf(Lookup lookup) {
-        return lookup.subscription().filter().text();
-    }
-
-    private void finish(Lookup finished) {
-        SinkQueue sink = client.sink();
-        if (sink != null) {
-            sink.covered.add(finished.subscription().filter());
-        }
-        reset();
-    }
-
-    private void reset() {
-        if (client.sink() == null) { // a sink gets a message once, whichever filter finds it
-            lookups.clearSuperseded();
-        }
-        query = null;
-        lookup = null;
-    }
-
-    private void retry() {
-        reading = false;
-        if (!isOver()) {
-            resume();
-        }
-    }
-
-    private boolean isOver() {
-        return session.ended() || !shard.journal().isOpen();
-    }
-
-    @SuppressWarnings("ReferenceEquality") // the client may have repeated the subscription
-    private void take(RetainedPage page, RetainedQuery asked, Lookup current) {
-        reading = false;
-        if (isOver()) {
-            return;
-        }
-        if (next() == current && !outdated) {
-            queue(page, asked, current);
-        }
+    private void proceed() {
+        busy = false;
         resume();
     }
 
-    private void queue(RetainedPage page, RetainedQuery asked, Lookup current) {
-        query = asked;
-        for (RetainedRow row : page.rows()) {
-            if (!session.outbox().hasRoom() || !shard.journal().takesMore()) {
-                return; // the rest is read again when there is room
-            }
-            if (!lookups.isSuperseded(row.message().topic())) {
-                queue(row, current);
-            }
-            query = asked.continueAfter(row.message().topic());
-        }
-        query = page.next();
+    private boolean isOver() {
+        return !session.equals(client.session) || !equals(client.feed);
+    }
+
+    private void read(Pass current) {
+        RetainedQuery query = current.scan.query(cursor(current));
         if (query == null) {
+            finish(current);
+            shard.later(this::proceed);
+        } else {
+            shard.retained().read(query, page -> shard.later(() -> receive(current, query, page)));
+        }
+    }
+
+    private void receive(Pass reader, RetainedQuery query, RetainedPage page) {
+        if (!isOver() && reader.equals(pass) && !outdated) {
+            if (!reader.followsSuback
+                    && (wroteCursors || !subacks.isEmpty())
+                    && hasQos2(reader, page)
+                    && shard.journal().isOpen()) {
+                // A failover repeats an unanswered SUBSCRIBE, which would queue these twice.
+                acknowledge();
+                reader.followsSuback = true;
+                shard.onceStored(() -> receive(reader, query, page));
+                return;
+            }
+            try {
+                queue(reader, query, page);
+            } catch (RuntimeException e) {
+                shard.schedule(RETRY_MILLIS, this::proceed);
+                throw e;
+            }
+        }
+        proceed();
+    }
+
+    private boolean hasQos2(Pass current, RetainedPage page) {
+        Subscription subscription = subscription(current.lookup.key());
+        return page.rows().stream()
+                .anyMatch(row -> writer.qos(row, subscription) == QoS.EXACTLY_ONCE);
+    }
+
+    private void queue(Pass current, RetainedQuery query, RetainedPage page) {
+        int consumed = 0;
+        while (consumed < page.rows().size() && queue(current, page.rows().get(consumed))) {
+            consumed++;
+        }
+        ReplayCursor before = cursor(current);
+        ReplayCursor cursor = current.scan.advance(before, query, page, consumed);
+        if (!cursor.equals(before)) {
+            move(current, cursor);
+        }
+        if (current.scan.query(cursor) == null) {
             finish(current);
         }
     }
 
-    private void queue(RetainedRow row, Lookup current) {
-        SinkQueue sink = client.sink();
-        if (sink != null) {
-            queue(row, sink);
-            return;
-        }
-        Subscription subscription = current.subscription();
-        QoS qos = row.qos().min(subscription.options().maximumQos());
-        if (!qos.acknowledged() && !client.isConnected() && !shard.settings().qos0WhileOffline()) {
-            shard.metrics().droppedOffline.increment();
-            return;
-        }
-        int identifier = subscription.identifier();
-        shard.queues().begin(row.message(), false, false);
-        Queued queued =
-                session.outbox()
-                        .offer(
-                                row.message(),
-                                qos,
-                                // [MQTT3-3.3.1-8] if it comes by a new subscription
-                                !current.missed() || subscription.options().retainAsPublished(),
-                                identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
-                                null,
-                                new ClientEffects(shard, client));
-        if (queued == null) {
-            shard.metrics().queueFull.increment(); // larger than the whole queue
-            return;
-        }
-        shard.queues().add(session.row().session(), queued);
-        sendOnceStored(queued);
-    }
-
-    private void queue(RetainedRow row, SinkQueue sink) {
-        Author author = row.author();
-        String publisher = author == null ? null : author.clientId();
+    /** Returns false if the row has to wait; it is read again then. */
+    private boolean queue(Pass current, RetainedRow row) {
         Topic topic = row.message().topic();
-        if (!sink.session.takes(topic, publisher)
-                || sink.covered.stream()
-                        .anyMatch(filter -> TopicSets.matches(filter.text(), topic.name()))) {
-            return;
+        if (lookups.isSuperseded(topic)
+                || !ReplayProgress.owes(cursor(current), topic)
+                || !writer.wants(row)) {
+            return true;
         }
-        shard.queues().begin(row.message(), false, false);
-        Queued queued =
-                SinkWriter.offer(
-                        shard,
-                        client,
-                        new Publication(
-                                row.message(),
-                                row.qos(),
-                                true,
-                                publisher,
-                                0,
-                                null,
-                                author == null ? null : author.principal()));
-        if (queued == null) {
-            sink.dropped++;
+        Subscription subscription = subscription(current.lookup.key());
+        Message message = writer.message(row);
+        QoS qos = writer.qos(row, subscription);
+        current.neededBytes = message.bytes();
+        // Without a stored cursor, waiting would keep the session in the heap.
+        current.needsConsumer =
+                !qos.acknowledged() && !shard.settings().qos0WhileOffline() && progress.isEnabled();
+        if (!hasRoom(current) || !shard.journal().takesMore()) {
+            return false;
+        }
+        // [MQTT3-3.3.1-8] if it comes by a new subscription
+        boolean retain = !current.lookup.missed() || subscription.options().retainAsPublished();
+        writer.add(message, qos, retain, subscription.identifier());
+        move(current, cursor(current).past(topic, shard.shardCount()));
+        acknowledge();
+        return true;
+    }
+
+    private void finish(Pass current) {
+        pass = null;
+        if (current.scan.hasGaps()) {
+            lookups.postpone(current.lookup, millis -> shard.schedule(millis, this::retry));
         } else {
-            sendOnceStored(queued);
+            move(current, null);
         }
     }
 
-    private void sendOnceStored(Queued queued) {
-        shard.journal()
-                .whenDurable(
-                        () -> {
-                            session.outbox().committed(queued.seq());
-                            scheduler.wake(client);
-                        });
+    private void retry() {
+        lookups.retry();
+        resume();
+    }
+
+    private ReplayCursor cursor(Pass current) {
+        return current.lookup.missed() ? ReplayCursor.START : progress.cursor(current.lookup.key());
+    }
+
+    private void move(Pass current, @Nullable ReplayCursor cursor) {
+        if (!current.lookup.missed()) {
+            progress.update(current.lookup.key(), cursor);
+        }
+    }
+
+    private Subscription subscription(String filter) {
+        return Objects.requireNonNull(session.subscriptions().get(filter));
     }
 }

@@ -42,9 +42,18 @@ public final class SendScheduler {
             SinkQueue sink = client.sink();
             if (sink != null) {
                 sink.wake();
+                resumeReplay(client);
             } else if (client.subscriber != null && client.subscriber.dispatcher != null) {
                 client.subscriber.dispatcher.wake();
             }
+        }
+    }
+
+    /** Continues the client's retained replay, if one is pending. */
+    public void resumeReplay(Client client) {
+        RetainedFeed feed = RetainedFeed.pending(shard, client, this);
+        if (feed != null) {
+            feed.resume();
         }
     }
 
@@ -71,10 +80,7 @@ public final class SendScheduler {
                 }
                 settle(client, session);
                 client.requireSubscriber().updateStalled(shard);
-                Client.Feed feed = client.feed;
-                if (feed != null) {
-                    feed.resume();
-                }
+                resumeReplay(client);
             } catch (RuntimeException e) {
                 boolean lost = e instanceof ShardStopped && shard.journal().isLost();
                 LOG.error("shard {} can't send to {}", shard.number(), client.id, e);

@@ -7,10 +7,11 @@ import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,32 +27,40 @@ public record AuthorizedRetained(RetainedSource source, PublishRights rights)
 
     @Override
     public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
-        source.read(query, rights.allowsAll() ? sink : page -> filter(page, sink));
+        source.read(query, rights.allowsAll() ? sink : page -> filter(query, page, sink));
     }
 
-    private void filter(RetainedPage page, Consumer<RetainedPage> sink) {
+    private void filter(RetainedQuery query, RetainedPage page, Consumer<RetainedPage> sink) {
         List<CompletableFuture<Boolean>> checks = page.rows().stream().map(this::check).toList();
         var _ =
                 CompletableFuture.allOf(checks.toArray(CompletableFuture<?>[]::new))
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null) {
-                                        LOG.warn(
-                                                "withholding retained messages whose publishers cannot be authorized: {}",
-                                                failure.getMessage());
-                                    }
-                                    List<RetainedRow> allowed =
-                                            IntStream.range(0, checks.size())
-                                                    .filter(
-                                                            i ->
-                                                                    checks.get(i)
-                                                                            .exceptionally(
-                                                                                    _ -> false)
-                                                                            .join())
-                                                    .mapToObj(page.rows()::get)
-                                                    .toList();
-                                    sink.accept(new RetainedPage(allowed, page.next()));
-                                });
+                        .whenComplete((_, _) -> sink.accept(allowed(query, page, checks)));
+    }
+
+    /** The page ends before the first message whose publisher cannot be authorized now. */
+    private RetainedPage allowed(
+            RetainedQuery query, RetainedPage page, List<CompletableFuture<Boolean>> checks) {
+        List<RetainedRow> allowed = new ArrayList<>();
+        for (int i = 0; i < checks.size(); i++) {
+            RetainedRow row = page.rows().get(i);
+            if (checks.get(i).isCompletedExceptionally()) {
+                String topic = row.message().topic().name();
+                LOG.debug(
+                        "postponing retained message {}: its publisher's account is unavailable",
+                        topic);
+                int stalled = source.retained(TopicFilter.of(topic)).shard();
+                List<Integer> rest =
+                        Stream.concat(Stream.of(stalled), query.shards().stream())
+                                .distinct()
+                                .toList();
+                return new RetainedPage(
+                        allowed, new RetainedQuery(query.filter(), rest, null), true);
+            }
+            if (checks.get(i).join()) {
+                allowed.add(row);
+            }
+        }
+        return new RetainedPage(allowed, page.next(), page.stalled());
     }
 
     private CompletableFuture<Boolean> check(RetainedRow row) {

@@ -56,6 +56,9 @@ public final class Client implements Watcher.Party {
 
         /** Goes on, if the session has room. */
         void resume();
+
+        /** True if a new feed could resume from what is stored. */
+        boolean isEvictable();
     }
 
     public Client(String id) {

@@ -2,13 +2,10 @@ package io.carillon.shard.state;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SinkSession;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a leader knows of a sink's queue beyond its session. On the shard's loop. */
@@ -21,12 +18,6 @@ public final class SinkQueue {
      * From a full queue until it is no longer crowded, so that no message overtakes a refused one.
      */
     public boolean refusing;
-
-    /**
-     * Filters whose topics the sink has already received: a new filter skips their retained
-     * messages.
-     */
-    public final Set<TopicFilter> covered = new HashSet<>();
 
     private final List<Receipt> held = new ArrayList<>();
     private @Nullable Runnable reader;

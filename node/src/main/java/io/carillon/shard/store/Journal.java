@@ -14,7 +14,9 @@ import io.carillon.timing.Durations;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
+    private static final long PIGGYBACK_MILLIS_MAX = 5_000;
+    private static final Supplier<ShardRecord> EMPTY = Journal::emptyRecord;
+
     private final ShardId shard;
     private final ReplicatedLog<ShardRecord> log;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
@@ -35,6 +40,9 @@ public final class Journal {
 
     /** The parts that have something for the turn's record. */
     private final List<Supplier<ShardRecord>> gathering = new ArrayList<>(2);
+
+    private final Map<Object, ShardRecord> piggybacked = new LinkedHashMap<>();
+    private boolean piggybackTimer;
 
     private final boolean clustered;
     private final Durations commits;
@@ -100,6 +108,44 @@ public final class Journal {
         }
     }
 
+    /**
+     * Puts a change at the start of the next record, replacing an earlier one with the same key. On
+     * an idle shard it is committed after a few seconds.
+     */
+    public void piggyback(Object key, ShardRecord change) {
+        piggybacked.put(key, change);
+        if (!piggybackTimer) {
+            piggybackTimer = true;
+            loop.schedule(
+                    PIGGYBACK_MILLIS_MAX,
+                    () -> {
+                        piggybackTimer = false;
+                        commitPiggybacked();
+                    });
+        }
+    }
+
+    /** Makes sure that this turn appends the piggybacked changes. */
+    public void commitPiggybacked() {
+        if (!piggybacked.isEmpty() && isOpen()) {
+            gather(EMPTY);
+        }
+    }
+
+    private static ShardRecord emptyRecord() {
+        return new ShardRecord.Combined(List.of());
+    }
+
+    private ShardRecord withPiggybacked(ShardRecord record) {
+        if (piggybacked.isEmpty()) {
+            return record;
+        }
+        List<ShardRecord> all = new ArrayList<>(piggybacked.values());
+        all.add(record);
+        piggybacked.clear();
+        return new ShardRecord.Combined(all);
+    }
+
     private void sealAtTurnEnd() {
         try {
             seal();
@@ -155,6 +201,7 @@ public final class Journal {
 
     /** No records are taken for a while, and another node may lead then. What was taken goes on. */
     public void pause() {
+        commitPiggybacked();
         sealAtTurnEnd(); // what was begun is taken still
         paused = true;
         lost = true;
@@ -244,7 +291,7 @@ public final class Journal {
             throw new ShardStopped(shard + " is not served by this node");
         }
         try {
-            log.append(shard, fence, record);
+            log.append(shard, fence, withPiggybacked(record));
             appended++;
             if (timedRecord == 0) {
                 timedRecord = appended;

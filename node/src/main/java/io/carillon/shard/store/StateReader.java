@@ -1,10 +1,10 @@
 package io.carillon.shard.store;
 
-import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
+import io.carillon.record.SubscriptionRow;
 import io.carillon.session.DurableSession;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -56,13 +56,13 @@ public final class StateReader {
     /**
      * Reads the next subscriptions, each with its session's number; returns true if more are left.
      */
-    public boolean subscriptions(ObjLongConsumer<Subscription> each) {
+    public boolean subscriptions(ObjLongConsumer<SubscriptionRow> each) {
         return page(
                 Spaces.SUBSCRIPTIONS,
                 PAGE_ROWS,
                 (key, value) ->
                         each.accept(
-                                Rows.decodeSubscription(Keys.filterOf(key), value),
+                                Rows.decodeSubscriptionRow(Keys.filterOf(key), value),
                                 Keys.numberOf(key)));
     }
 
@@ -131,7 +131,7 @@ public final class StateReader {
                         restore(session, key, cursor.value());
                     } else {
                         session.restore(
-                                Rows.decodeSubscription(Keys.filterOf(key), cursor.value()));
+                                Rows.decodeSubscriptionRow(Keys.filterOf(key), cursor.value()));
                     }
                     key = cursor.next() ? cursor.key() : null;
                 }

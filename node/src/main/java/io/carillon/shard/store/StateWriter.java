@@ -23,6 +23,7 @@ import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
 import io.carillon.record.ShardRecord.SubscriptionSaved;
+import io.carillon.record.SubscriptionRow;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.storage.Batch;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class StateWriter {
                     batch.put(
                             Spaces.SUBSCRIPTIONS,
                             Keys.of(saved.session(), saved.subscription().filter().text()),
-                            Rows.encode(saved.subscription()));
+                            Rows.encode(new SubscriptionRow(saved.subscription(), saved.replay())));
             case SubscriptionRemoved removed ->
                     batch.delete(
                             Spaces.SUBSCRIPTIONS, Keys.of(removed.session(), removed.filter()));

@@ -1,0 +1,108 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.Author;
+import io.carillon.record.Queued;
+import io.carillon.record.ReplayCursor;
+import io.carillon.record.RetainedRow;
+import io.carillon.record.Stamp;
+import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ReplayProgress;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
+import io.carillon.topic.TopicSets;
+
+/** Adds retained messages to the queue of a session or sink, without displacing other messages. */
+record RetainedWriter(
+        ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
+    /** On a nearly full disk, an active consumer is served through this many queue entries. */
+    private static final int LOW_DISK_MESSAGES_MAX = 16;
+
+    boolean hasConsumer() {
+        return client.isConnected() || client.sink() != null;
+    }
+
+    /** Also true for a message that exceeds the whole queue, since waiting would not help. */
+    boolean hasRoom(int bytes) {
+        Outbox outbox = session.outbox();
+        return outbox.hasRoom()
+                && (!outbox.isFullFor(bytes) || bytes > outbox.limits().bytesMax())
+                && (shard.diskSpace().mayGrow(shard.number())
+                        || (hasConsumer() && outbox.messages() < LOW_DISK_MESSAGES_MAX));
+    }
+
+    /** A sink gets only the topics of its partition, and each once, however many filters match. */
+    boolean wants(RetainedRow row) {
+        SinkQueue sink = client.sink();
+        Author author = row.author();
+        Topic topic = row.message().topic();
+        return sink == null
+                || (sink.session.takes(topic, author == null ? null : author.clientId())
+                        && session.subscriptions().keySet().stream()
+                                .noneMatch(filter -> hasDelivered(filter, topic)));
+    }
+
+    private boolean hasDelivered(String filter, Topic topic) {
+        ReplayCursor cursor = session.replays().get(filter);
+        return TopicSets.matches(filter, topic.name())
+                && (cursor == null || !ReplayProgress.owes(cursor, topic));
+    }
+
+    /** The message as this queue stores it. */
+    Message message(RetainedRow row) {
+        if (client.sink() == null) {
+            return row.message();
+        }
+        Author author = row.author();
+        Stamp stamp =
+                author == null
+                        ? new Stamp(shard.now(), null, null)
+                        : new Stamp(shard.now(), author.clientId(), author.principal().userName());
+        return stamp.on(row.message());
+    }
+
+    QoS qos(RetainedRow row, Subscription subscription) {
+        return client.sink() == null
+                ? row.qos().min(subscription.options().maximumQos())
+                : row.qos();
+    }
+
+    /** Requires {@link #hasRoom}. The entry is in the open record on return. */
+    void add(Message message, QoS qos, boolean retain, int identifier) {
+        int[] identifiers = identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier};
+        shard.queues().begin(message, false, false);
+        Queued queued =
+                session.outbox()
+                        .offer(
+                                message,
+                                qos,
+                                retain,
+                                identifiers,
+                                null,
+                                new ClientEffects(shard, client));
+        if (queued == null) { // larger than the whole queue
+            shard.metrics().queueFull.increment();
+            shard.decided(client, message.topic(), qos, DropRecord.Reason.QUEUE_FULL);
+            SinkQueue sink = client.sink();
+            if (sink != null) {
+                sink.dropped++;
+            }
+            return;
+        }
+        shard.queues().add(session.row().session(), queued);
+        shard.journal()
+                .whenDurable(
+                        () -> {
+                            session.outbox().committed(queued.seq());
+                            scheduler.wake(client);
+                        });
+    }
+}
