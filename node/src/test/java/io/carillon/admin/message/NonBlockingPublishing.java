@@ -1,0 +1,48 @@
+package io.carillon.admin.message;
+
+import io.carillon.api.Refused;
+import io.carillon.api.v1.PublishRequest;
+import io.carillon.auth.Identity;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.PublishRate;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The publish call of the admin API, for tests that run the node on their own thread. */
+public final class NonBlockingPublishing {
+    private final Publishing publishing;
+
+    public NonBlockingPublishing(Broker broker) {
+        publishing =
+                new Publishing(
+                        broker.topics(),
+                        broker.router(),
+                        broker.admission(),
+                        PublishRate.UNLIMITED,
+                        broker.clock());
+    }
+
+    public void publish(
+            PublishRequest request,
+            @Nullable Identity user,
+            Runnable accepted,
+            Consumer<Refused> rejected) {
+        try {
+            var _ =
+                    publishing
+                            .start(request, user)
+                            .outcome()
+                            .thenAccept(
+                                    outcome -> {
+                                        try {
+                                            publishing.check(outcome);
+                                            accepted.run();
+                                        } catch (Refused e) {
+                                            rejected.accept(e);
+                                        }
+                                    });
+        } catch (Refused e) {
+            rejected.accept(e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.carillon.simulation.matrix;
+
+import io.carillon.admission.PublishEntry;
+import io.carillon.shard.api.QueueKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One combination of the axes. */
+record Cell(boolean clustered, Entry entry, Receiver receiver, Condition condition) {
+
+    /** The combinations that can exist. */
+    static List<Cell> all() {
+        List<Cell> cells = new ArrayList<>();
+        for (Entry entry : Entry.values()) {
+            for (Receiver receiver : Receiver.values()) {
+                for (Condition condition : Condition.values()) {
+                    cells.add(new Cell(false, entry, receiver, condition));
+                    cells.add(new Cell(true, entry, receiver, condition));
+                }
+            }
+        }
+        return cells.stream().filter(cell -> cell.exclusion() == null).toList();
+    }
+
+    /** Why the combination cannot exist; null if it can. */
+    private @Nullable String exclusion() {
+        if (!clustered && condition.changesLeader()) {
+            return "a standalone node has no other leader";
+        } else if (condition.restarts()
+                && (receiver.isClean() || entry == Entry.HANDOVER_FROM_CLEAN)) {
+            return "a clean session ends with its node";
+        } else if (condition == Condition.READER_DENIED
+                && (receiver.kind == QueueKind.SINK || receiver == Receiver.BRIDGE)) {
+            return "sinks and bridges have no ACL";
+        } else if (!entry.qos.acknowledged() && receiver.isConnected() && isFull()) {
+            return "QoS 0 bypasses the queue of a connected client";
+        } else if (entry == Entry.PRESENCE && receiver == Receiver.RETAINED_STORE) {
+            return "presence events are not retained";
+        } else if (entry.admitted == PublishEntry.HANDOVER && !receiver.isShared()) {
+            return "only members of the group receive a handover";
+        } else if (entry == Entry.DEAD_LETTER_REPLAY
+                && receiver != Receiver.WORK_QUEUE
+                && receiver.kind != QueueKind.SINK) {
+            return "the receiver has no dead-letter queue";
+        } else if (entry == Entry.RETAINED_REPLAY
+                && (receiver.isShared()
+                        || receiver.isBroadcast()
+                        || receiver == Receiver.WORK_QUEUE
+                        || receiver == Receiver.RETAINED_STORE)) {
+            return "retained messages are replayed to one non-shared subscription";
+        } else if (entry == Entry.RETAINED_REPLAY && condition == Condition.READER_DENIED) {
+            return "a denied subscription starts no replay";
+        }
+        return null;
+    }
+
+    /**
+     * Whether the receiver cannot hold all messages. Memory limits only queues that are not on
+     * disk.
+     */
+    boolean isFull() {
+        return condition.limitsQueue()
+                || (condition == Condition.FULL_BY_MEMORY && receiver.isClean());
+    }
+
+    boolean isPublisherDenied() {
+        return condition == Condition.PUBLISHER_DENIED && entry.isSubjectToAcl();
+    }
+
+    boolean retains() {
+        return receiver == Receiver.RETAINED_STORE && entry != Entry.SPARKPLUG;
+    }
+
+    @Override
+    public String toString() {
+        return (clustered ? "CLUSTER" : "STANDALONE")
+                + "/"
+                + entry
+                + "/"
+                + receiver
+                + "/"
+                + condition;
+    }
+}

@@ -1,0 +1,123 @@
+package io.carillon.simulation.matrix;
+
+import io.carillon.auth.DelayedAuthorizer;
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.session.QueueLimits;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeclaredQueues;
+import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.SessionLimits;
+import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.simulation.NodeSetup;
+import io.carillon.simulation.Testbed;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** The configuration of a cell's nodes. Only the receiver has small limits. */
+final class CellSettings {
+    /** The name of the work queue, sink, bridge or shared group. */
+    static final String NAME = "orders";
+
+    static final int CAPACITY = 3;
+    static final int PAYLOAD_BYTES = 200;
+    static final long OFFLINE_TIMEOUT_MILLIS = 2_000;
+
+    private static final long CAPACITY_BYTES = CAPACITY * (PAYLOAD_BYTES + 90L);
+    private static final QueueLimits LARGE = new QueueLimits(1_000, 1 << 20, false, 20);
+
+    private CellSettings() {}
+
+    static NodeSetup of(Cell cell, SwitchableAcl acl, BooleanSupplier presence) {
+        QueueLimits small =
+                new QueueLimits(
+                        cell.condition().limitsCount() ? CAPACITY : LARGE.messagesMax(),
+                        cell.condition() == Condition.FULL_BY_BYTES
+                                ? CAPACITY_BYTES
+                                : LARGE.bytesMax(),
+                        false,
+                        LARGE.inflightMax());
+        QueueLimits clients =
+                new QueueLimits(
+                        LARGE.messagesMax(),
+                        LARGE.bytesMax(),
+                        false,
+                        LARGE.inflightMax(),
+                        LARGE.inflightMax(),
+                        List.of(
+                                new QueueLimits.ClientClass(
+                                        Set.of(Fixture.RECEIVER), Set.of(), small)));
+        QueueLimits retained = cell.receiver() == Receiver.RETAINED_STORE ? small : LARGE;
+        long memoryBytes = cell.condition() == Condition.FULL_BY_MEMORY ? CAPACITY_BYTES : 1 << 24;
+        String internalId =
+                cell.receiver().kind == QueueKind.SINK
+                        ? SinkSession.clientId(NAME, 0)
+                        : QueueKind.BRIDGE.clientId(NAME);
+        // Every offline session is evicted within a second.
+        SessionLimits sessions =
+                new SessionLimits(Long.MAX_VALUE, 0, 65_535, false, () -> 0, 1, Long.MAX_VALUE);
+        ShardSettings shards =
+                new ShardSettings(
+                        clients,
+                        true,
+                        100,
+                        retained.messagesMax(),
+                        retained.bytesMax(),
+                        100_000,
+                        cell.clustered() ? 3_000 : 0,
+                        InternalQueues.of(Map.of(internalId, small)),
+                        memoryBytes,
+                        sessions,
+                        features(cell, small, presence));
+        return new NodeSetup(
+                shards,
+                clients,
+                memoryBytes,
+                SwitchableAcl.access(new DelayedAuthorizer(acl)),
+                acl);
+    }
+
+    private static ShardFeatures features(Cell cell, QueueLimits limits, BooleanSupplier presence) {
+        WorkQueueConfig queue =
+                new WorkQueueConfig(
+                        NAME,
+                        cell.entry().filter(),
+                        WorkQueueConfig.Strategy.ROUND_ROBIN,
+                        4,
+                        600_000,
+                        5,
+                        (int) limits.messagesMax(),
+                        limits.bytesMax());
+        return new ShardFeatures(
+                new DelaySettings(true, () -> true, 60, 1_000, 1 << 20, 1 << 20),
+                presence,
+                cell.entry() == Entry.SPARKPLUG,
+                new SharedSettings(
+                        1_000,
+                        cell.entry() == Entry.HANDOVER_ON_TIMEOUT ? OFFLINE_TIMEOUT_MILLIS : 0),
+                cell.receiver() == Receiver.WORK_QUEUE
+                        ? DeclaredQueues.of(WorkQueueSpec.of(queue, CellSettings::shardOf))
+                        : DeclaredQueues.of());
+    }
+
+    static int shardOf(String key) {
+        return Shards.number(key, Testbed.SHARDS);
+    }
+
+    static int receiverShard(Receiver receiver) {
+        if (receiver.kind == null) {
+            return shardOf("data/" + (Source.MESSAGES - 1));
+        }
+        return shardOf(
+                receiver.kind == QueueKind.SINK
+                        ? SinkSession.clientId(NAME, 0)
+                        : receiver.kind.clientId(NAME));
+    }
+}

@@ -1,0 +1,241 @@
+package io.carillon.simulation.matrix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.admission.PublishEntry;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.loop.NetCount;
+import io.carillon.session.QueueExit;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of publishing, judged by what clients and metrics show. A string is a violation. */
+final class Contract {
+    private final Fixture fixture;
+    private final Cell cell;
+    private final Entry entry;
+    private final Condition condition;
+    private final List<Outgoing> messages;
+    private final Destination destination;
+
+    Contract(Fixture fixture, List<Outgoing> messages, Destination destination) {
+        this.fixture = fixture;
+        this.cell = fixture.cell;
+        this.entry = cell.entry();
+        this.condition = cell.condition();
+        this.messages = messages;
+        this.destination = destination;
+    }
+
+    @Nullable String unanswered() {
+        return messages.stream().anyMatch(each -> each.state == Outgoing.State.PENDING)
+                ? "the publisher is still waiting"
+                : null;
+    }
+
+    /** A receiver delays and duplicates no message that it does not subscribe to. */
+    @Nullable String unrelatedDelivery() {
+        for (ScriptedClient bystander : fixture.bystanders) {
+            for (String kind : List.of("direct", "will", "delayed")) {
+                int copies = bystander.received.copiesOf(Fixture.UNRELATED + kind);
+                if (copies != 1) {
+                    return bystander
+                            + " has "
+                            + copies
+                            + " copies of an unrelated "
+                            + kind
+                            + " message";
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A healthy subscriber gets everything, even what another receiver drops or rejects. */
+    @Nullable String bystanderLoss() {
+        return loss(
+                fixture.bystanders.stream().map(each -> each.received).toList(),
+                each -> each.isAccepted() || isStorageHealthy());
+    }
+
+    /** Acknowledged means stored, so a rejection never becomes a success. */
+    @Nullable String receiverLoss() {
+        return mayDropSilently()
+                ? null
+                : loss(
+                        destination.received(),
+                        each -> each.isAccepted() || (isStorageHealthy() && !cell.isFull()));
+    }
+
+    private @Nullable String loss(List<Received> subscribers, Predicate<Outgoing> isOwed) {
+        for (int number = 0; number < messages.size() && !cell.isPublisherDenied(); number++) {
+            for (Received each : subscribers) {
+                if (isOwed.test(messages.get(number)) && each.copiesOf(number) == 0) {
+                    return each + " lacks message " + number + ", which is " + messages.get(number);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isStorageHealthy() {
+        return !condition.crashes() && condition != Condition.DISK_FULL;
+    }
+
+    /**
+     * Whether the receiver's documented policy drops a message without an error for its publisher.
+     */
+    private boolean mayDropSilently() {
+        if (condition == Condition.READER_DENIED) {
+            return cell.receiver().isClean(); // it has no stored backlog to keep
+        }
+        return cell.isFull()
+                && !entry.movesStoredMessages()
+                && switch (cell.receiver().overflow) {
+                    case SILENT_DROP -> true;
+                    case REPORTED_DROP -> !entry.reportsErrors();
+                    case REJECT -> !entry.qos.acknowledged();
+                };
+    }
+
+    @Nullable String leftovers() {
+        long left =
+                fixture.gauge(
+                        metrics ->
+                                metrics.queuedMessages.get()
+                                        + metrics.outboxMessages.get()
+                                        + metrics.broadcastsPending.get());
+        return left == 0 ? null : left + " messages are still counted as queued";
+    }
+
+    void checkNothingWasRead() {
+        destination
+                .received()
+                .forEach(each -> assertEquals(0, each.size(), each + " read without permission"));
+    }
+
+    void checkResult() {
+        fixture.bystanders.forEach(each -> checkCopies(each.received));
+        destination.received().forEach(this::checkCopies);
+        messages.forEach(this::checkAnswer);
+        if (condition != Condition.DISK_FULL) {
+            assertNull(unrelatedDelivery());
+        }
+        checkDrops();
+        checkCounters();
+        assertEquals(0, fixture.nodes.failures(), "failed tasks and diverged replicas");
+        assertEquals(0, netCount(NetCount.FAILURES), "failed connections");
+    }
+
+    /** Only a publisher's own retransmission at QoS 1 may add a copy. */
+    private void checkCopies(Received received) {
+        for (int number = 0; number < messages.size(); number++) {
+            int max = entry.qos == QoS.EXACTLY_ONCE ? 1 : messages.get(number).transmissions;
+            int copies = received.copiesOf(number);
+            assertTrue(
+                    copies <= (cell.isPublisherDenied() ? 0 : max),
+                    received + " has " + copies + " copies of message " + number);
+        }
+    }
+
+    private void checkAnswer(Outgoing message) {
+        if (cell.isPublisherDenied() && entry.reportsErrors()) {
+            assertEquals(inProtocol("0x87", "NOT_SUPPORTED", "PERMISSION_DENIED"), message.code);
+        } else if (message.state == Outgoing.State.REJECTED) {
+            assertTrue(
+                    cell.isFull() || condition == Condition.DISK_FULL, "no cause for " + message);
+            boolean rejects = cell.isFull() && cell.receiver().overflow == Receiver.Overflow.REJECT;
+            assertTrue(
+                    entry.admitted != PublishEntry.BRIDGE || (cell.isFull() && !rejects),
+                    "a bridge would drop what it must retransmit: " + message);
+            assertEquals(releasedCode(rejects), message.code);
+            if (rejects && entry != Entry.MQTT_SN) {
+                assertTrue(
+                        message.explanation.contains(CellSettings.NAME),
+                        "the error does not name the queue: " + message);
+            }
+        }
+        if (isStorageHealthy()
+                && !(cell.isFull() && cell.receiver().overflow == Receiver.Overflow.REJECT)) {
+            assertEquals(1, message.transmissions, "the publisher was disconnected; transmissions");
+        }
+    }
+
+    private String releasedCode(boolean rejects) {
+        if (rejects && cell.receiver() == Receiver.WORK_QUEUE) {
+            return inProtocol("0x83", "CONGESTION", "UNAVAILABLE");
+        }
+        return inProtocol(
+                rejects && entry == Entry.MQTT5_QOS2 ? "0x83" : "0x97",
+                "CONGESTION",
+                "RESOURCE_EXHAUSTED");
+    }
+
+    private String inProtocol(String mqtt, String mqttSn, String api) {
+        return switch (entry.admitted) {
+            case MQTT_SN -> mqttSn;
+            case API_ADMIN, API_TOKEN -> api;
+            default -> mqtt;
+        };
+    }
+
+    /** The limit is reached, what fits is kept, and each drop is counted. */
+    private void checkDrops() {
+        long counted =
+                fixture.counter(
+                                node ->
+                                        node.shards.metrics().queueFull.sum()
+                                                + node.shards.metrics().refused.sum())
+                        + netCount(NetCount.DROPPED_QUEUE_FULL)
+                        + netCount(NetCount.DROPPED_NOT_ALLOWED);
+        if (cell.isFull() && isStorageHealthy() && entry.hasPublisher()) {
+            assertTrue(counted > 0, "the receiver was never full");
+        }
+        if (mayDropSilently() && (entry.qos.acknowledged() || isStorageHealthy())) {
+            long missing = 0;
+            for (Received each : destination.received()) {
+                long lacks =
+                        IntStream.range(0, messages.size())
+                                .filter(
+                                        number ->
+                                                each.copiesOf(number) == 0
+                                                        && (messages.get(number).isAccepted()
+                                                                || isStorageHealthy()))
+                                .count();
+                assertTrue(lacks == 0 || !cell.isFull() || each.size() > 0, each + " kept nothing");
+                missing += lacks;
+            }
+            assertTrue(
+                    counted >= missing,
+                    missing + " messages were dropped, but " + counted + " counted");
+        }
+    }
+
+    /** What entered a stored queue has left it, and not as a drop: the policy keeps the oldest. */
+    private void checkCounters() {
+        long left = 0;
+        for (QueueExit exit : QueueExit.values()) {
+            long count = fixture.counter(node -> node.shards.metrics().queues.left(exit).sum());
+            left += count;
+            if (exit != QueueExit.DELIVERED
+                    && exit != QueueExit.MOVED
+                    && !(exit == QueueExit.AT_MOST_ONCE && condition.crashes())) {
+                assertEquals(0, count, "messages that left as " + exit);
+            }
+        }
+        if (!condition.crashes()) { // a killed node has counted changes that it did not commit
+            assertEquals(
+                    fixture.counter(node -> node.shards.metrics().queues.entered.sum()),
+                    left,
+                    "messages that left the queues");
+        }
+    }
+
+    private long netCount(NetCount count) {
+        return fixture.counter(node -> node.broker.deliveryLoops().count(count));
+    }
+}

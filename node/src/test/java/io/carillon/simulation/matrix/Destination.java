@@ -1,0 +1,36 @@
+package io.carillon.simulation.matrix;
+
+import io.carillon.shard.Shards;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Drives one {@link Receiver}. It consumes nothing before {@link #drain}. */
+interface Destination {
+    void subscribe();
+
+    /** Starts to consume. */
+    void drain();
+
+    /** Called when all messages have been routed. */
+    default void publishingEnded() {}
+
+    /** One for each session that must receive all messages. */
+    List<Received> received();
+
+    /** Lets a backlog build up before the reader loses its permission. */
+    default void goOffline() {}
+
+    /** Tries to read without the permission, and leaves again. */
+    default void readWhileDenied() {
+        throw new UnsupportedOperationException("it has no ACL");
+    }
+
+    /** Rejects all queued messages, so that they become dead letters. */
+    default void reject(int count) {
+        throw new UnsupportedOperationException("it has no dead letters");
+    }
+
+    default CompletableFuture<?> replayDeadLetters(Shards leader) {
+        throw new UnsupportedOperationException("it has no dead letters");
+    }
+}

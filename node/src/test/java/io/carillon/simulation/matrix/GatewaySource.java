@@ -1,0 +1,142 @@
+package io.carillon.simulation.matrix;
+
+import io.carillon.address.AddressGroups;
+import io.carillon.auth.BanCheck;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.sn.SnCounts;
+import io.carillon.net.sn.SnGateway;
+import io.carillon.net.sn.SnSettings;
+import io.carillon.net.sn.codec.MalformedDatagram;
+import io.carillon.net.sn.codec.ReturnCode;
+import io.carillon.net.sn.codec.SnDecoder;
+import io.carillon.net.sn.codec.SnEncoder;
+import io.carillon.net.sn.codec.SnPacket;
+import io.carillon.net.sn.codec.SnTopic;
+import io.carillon.simulation.Serving;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.DatagramPacket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** An MQTT-SN client of the real gateway, over a channel in memory. */
+final class GatewaySource implements Source {
+    private static final InetSocketAddress ADDRESS =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+
+    private final Fixture fixture;
+    private final Serving node;
+    private final EmbeddedChannel socket;
+    private final List<Outgoing> messages = new ArrayList<>();
+    private boolean connected;
+
+    GatewaySource(Fixture fixture) {
+        this.fixture = fixture;
+        node = fixture.nodes.node(fixture.home);
+        socket = node.newChannel();
+    }
+
+    @Override
+    public void prepare(Destination destination) {
+        node.later(() -> socket.pipeline().addLast(gateway()).fireChannelActive());
+        send(
+                new SnPacket.Connect(
+                        false, true, 1, 600, fixture.id(Fixture.PUBLISHER, fixture.shard + 1)));
+        fixture.everyStep(this::poll);
+        destination.subscribe();
+        fixture.subscribeBystanders();
+        fixture.await("the gateway accepts the client", () -> connected);
+    }
+
+    private SnGateway gateway() {
+        Map<Integer, String> topics =
+                IntStream.range(0, MESSAGES)
+                        .boxed()
+                        .collect(Collectors.toMap(i -> i + 1, i -> "data/" + i));
+        SnSettings settings =
+                new SnSettings(
+                        1,
+                        1_024,
+                        10_000,
+                        3,
+                        16,
+                        1 << 16,
+                        0,
+                        new AddressGroups(64),
+                        10,
+                        topics,
+                        null,
+                        null,
+                        0,
+                        QoS.EXACTLY_ONCE,
+                        true,
+                        0,
+                        false);
+        ListenerInfo listener =
+                new ListenerInfo(
+                        "sn", ListenerInfo.Transport.UDP, ListenerInfo.ClientCertificates.NONE);
+        return new SnGateway(
+                "sn",
+                settings,
+                new SnCounts(),
+                node.broker.deliveryLoops(),
+                node.connections.newConnection(listener),
+                BanCheck.NONE,
+                node.broker.clock());
+    }
+
+    @Override
+    public Outgoing emit(int number) {
+        send(
+                new SnPacket.Publish(
+                        false,
+                        1,
+                        fixture.cell.retains(),
+                        new SnTopic.Predefined(number + 1),
+                        number + 1,
+                        new byte[CellSettings.PAYLOAD_BYTES]));
+        messages.add(new Outgoing());
+        return messages.getLast();
+    }
+
+    private void send(SnPacket packet) {
+        node.later(
+                () ->
+                        socket.writeInbound(
+                                new DatagramPacket(
+                                        SnEncoder.encode(packet, socket.alloc()),
+                                        ADDRESS,
+                                        ADDRESS)));
+    }
+
+    private void poll() {
+        while (socket.readOutbound() instanceof DatagramPacket datagram) {
+            try {
+                handle(SnDecoder.decode(datagram.content()));
+            } catch (MalformedDatagram e) {
+                throw new AssertionError("the gateway sent a malformed datagram", e);
+            } finally {
+                datagram.release();
+            }
+        }
+        if (!node.equals(fixture.nodes.node(fixture.home))) {
+            messages.forEach(Outgoing::abandon);
+        }
+    }
+
+    private void handle(SnPacket packet) {
+        fixture.trace("MQTT-SN", packet);
+        switch (packet) {
+            case SnPacket.Connack ack -> connected = ack.code() == ReturnCode.ACCEPTED;
+            case SnPacket.Puback ack when ack.code() == ReturnCode.ACCEPTED ->
+                    messages.get(ack.msgId() - 1).accept();
+            case SnPacket.Puback ack -> messages.get(ack.msgId() - 1).reject(ack.code(), null);
+            default -> throw new AssertionError("the gateway sent " + packet);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.carillon.simulation.matrix;
+
+import java.util.List;
+
+/** The retained store, as a later subscriber finds it. */
+final class RetainedDestination implements Destination {
+    private final Fixture fixture;
+    private Received received = new Received("no reader");
+
+    RetainedDestination(Fixture fixture) {
+        this.fixture = fixture;
+    }
+
+    @Override
+    public void subscribe() {}
+
+    @Override
+    public void drain() {}
+
+    @Override
+    public void publishingEnded() {
+        read("reader");
+    }
+
+    @Override
+    public void readWhileDenied() {
+        fixture.awaitIdle(List.of(read(Fixture.RECEIVER)));
+        fixture.run(300);
+    }
+
+    private ScriptedClient read(String user) {
+        ScriptedClient reader =
+                fixture.client(fixture.id(user, fixture.shard), fixture.subscriberNode);
+        reader.persistent = false;
+        reader.subscribe(fixture.cell.entry().filter());
+        received = reader.received;
+        return reader;
+    }
+
+    @Override
+    public List<Received> received() {
+        return List.of(received);
+    }
+}

@@ -1,0 +1,130 @@
+package io.carillon.simulation.matrix;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Will;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The script of every cell: begin the condition, publish, end the condition, drain. */
+final class Scenario {
+    /** Longer than the broker's retry intervals, so that late duplicates arrive. */
+    private static final long QUIET_MILLIS = 1_200;
+
+    private final Fixture fixture;
+    private final Condition condition;
+    private final Source source;
+    private final Destination destination;
+    private final List<Outgoing> messages = new ArrayList<>();
+    private final Contract contract;
+
+    Scenario(Cell cell, long seed) {
+        fixture = new Fixture(cell, seed);
+        condition = cell.condition();
+        source = cell.entry().open(fixture);
+        destination = cell.receiver().open(fixture);
+        contract = new Contract(fixture, messages, destination);
+    }
+
+    void run() {
+        source.prepare(destination);
+        fixture.run(
+                200); // or the replay for a new subscription may add a copy of a retained message
+        fixture.trace(condition, "begins");
+        beginCondition();
+        publish();
+        if (condition == Condition.DISK_FULL) {
+            fixture.run(QUIET_MILLIS);
+        } else {
+            publishUnrelatedMessages();
+            fixture.awaitNone(contract::bystanderLoss);
+        }
+        if (condition == Condition.READER_DENIED) {
+            destination.readWhileDenied();
+            contract.checkNothingWasRead();
+        }
+        fixture.trace(condition, "ends");
+        endCondition();
+        fixture.awaitNone(contract::unanswered);
+        fixture.awaitNone(contract::bystanderLoss);
+        destination.publishingEnded();
+        fixture.awaitNone(contract::receiverLoss);
+        fixture.run(QUIET_MILLIS);
+        fixture.awaitNone(contract::leftovers);
+        contract.checkResult();
+    }
+
+    private void beginCondition() {
+        switch (condition) {
+            case HEALTHY -> destination.drain();
+            case DISK_FULL -> allowGrowth(false);
+            case PUBLISHER_DENIED -> fixture.acl.deny(Fixture.PUBLISHER);
+            case READER_DENIED -> {
+                destination.goOffline();
+                fixture.acl.deny(Fixture.RECEIVER);
+            }
+            default -> {}
+        }
+    }
+
+    private void endCondition() {
+        allowGrowth(true);
+        if (condition == Condition.READER_DENIED) {
+            fixture.acl.allowAll();
+        }
+        destination.drain();
+    }
+
+    private void allowGrowth(boolean allowed) {
+        fixture.running().forEach(node -> node.shards.diskSpace().allowGrowth(allowed));
+    }
+
+    private void publish() {
+        messages.add(source.emit(0));
+        fixture.awaitReady();
+        int leader = fixture.nodes.leaderOf(fixture.shard);
+        boolean losesAnswers = condition.crashes() && fixture.cell.clustered();
+        if (losesAnswers) {
+            // The leader still commits with the third node, but the publisher's node hears nothing.
+            fixture.nodes.cut(leader, fixture.home);
+        }
+        for (int number = 1; number < source.count(); number++) {
+            messages.add(source.emit(number));
+            if (condition.crashes()) {
+                fixture.step(); // so that the crash finds each message at another stage
+            }
+        }
+        if (losesAnswers) {
+            fixture.run(100);
+        }
+        if (condition.changesLeader()) {
+            fixture.crash(leader);
+            fixture.await("another node leads", () -> fixture.nodes.leaderOf(fixture.shard) >= 0);
+            fixture.nodes.restart(leader);
+        } else if (condition.restarts()) {
+            IntStream.range(0, fixture.nodes.size()).forEach(fixture::crash);
+            IntStream.range(0, fixture.nodes.size()).forEach(fixture.nodes::restart);
+        }
+        fixture.awaitReady();
+    }
+
+    /** They share the user, and so the outbox, of the messages under test. */
+    private void publishUnrelatedMessages() {
+        ScriptedClient client = fixture.publisher();
+        client.will =
+                new Will(
+                        Fixture.message(Fixture.UNRELATED + "will"),
+                        QoS.EXACTLY_ONCE,
+                        false,
+                        0,
+                        -1);
+        client.publish(Fixture.message(Fixture.UNRELATED + "direct"), QoS.EXACTLY_ONCE, false);
+        client.publish(
+                Fixture.message("$delayed/0/" + Fixture.UNRELATED + "delayed"),
+                QoS.EXACTLY_ONCE,
+                false);
+        fixture.awaitIdle(List.of(client));
+        client.goOffline();
+        fixture.awaitNone(contract::unrelatedDelivery);
+    }
+}
