@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param filters the filters of evicted sessions that match its topic; none if it is for the
  *     sessions in the heap
+ * @param pinned where the message is, if this row has only its topic; from feature level 3 on
  */
 public record BroadcastRow(
         long number,
@@ -20,33 +21,68 @@ public record BroadcastRow(
         QoS qos,
         boolean retain,
         @Nullable String publisherId,
-        Set<String> filters) {
+        Set<String> filters,
+        @Nullable PinnedMessage pinned) {
+    private static final int INLINE = 1;
+    private static final int PINNED = 2;
+
+    public BroadcastRow(
+            long number,
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable String publisherId,
+            Set<String> filters) {
+        this(number, message, qos, retain, publisherId, filters, null);
+    }
+
+    /** The same with its pinned message inline. */
+    public BroadcastRow withMessage(Message whole) {
+        return new BroadcastRow(number, whole, qos, retain, publisherId, filters);
+    }
+
+    public int messageBytes() {
+        return pinned == null ? message.bytes() : pinned.bytes();
+    }
+
     public boolean isForLoaded() {
         return filters.isEmpty();
     }
 
     public byte[] encode() {
         FieldWriter out =
-                EvictedRow.writer()
+                new FieldWriter(96)
+                        .putByte(pinned == null ? INLINE : PINNED)
                         .putNumber(number)
                         .putBytes(Rows.encode(new RetainedRow(message, qos)))
                         .putFlag(retain)
                         .putOptionalText(publisherId);
+        if (pinned != null) {
+            out.putLong(pinned.block()).putNumber(pinned.number()).putNumber(pinned.bytes());
+        }
         filters.forEach(out::putText);
         return out.toBytes();
     }
 
     public static BroadcastRow decode(byte[] value) {
-        FieldReader in = EvictedRow.reader(value);
+        FieldReader in = EvictedRow.fields(value);
+        int format = in.getInt(INLINE, PINNED);
         long number = in.getNumber();
         RetainedRow content = Rows.decodeRetained(in.getBytes());
         boolean retain = in.getFlag();
         String publisherId = in.getOptionalText();
+        PinnedMessage pinned =
+                format == INLINE
+                        ? null
+                        : new PinnedMessage(
+                                in.getLong(),
+                                in.getInt(1, Integer.MAX_VALUE),
+                                in.getInt(0, Integer.MAX_VALUE));
         Set<String> filters = new TreeSet<>();
         while (!in.atEnd()) {
             filters.add(in.getText());
         }
         return new BroadcastRow(
-                number, content.message(), content.qos(), retain, publisherId, filters);
+                number, content.message(), content.qos(), retain, publisherId, filters, pinned);
     }
 }

@@ -52,14 +52,17 @@ public record EvictedRow(
     }
 
     static FieldReader reader(byte[] value) {
-        FieldReader in =
-                new FieldReader(
-                        value,
-                        () ->
-                                new StorageException(
-                                        "a row of an evicted session is corrupt; keep the data directory and report this",
-                                        null));
+        FieldReader in = fields(value);
         in.getInt(FORMAT, FORMAT);
         return in;
+    }
+
+    static FieldReader fields(byte[] value) {
+        return new FieldReader(
+                value,
+                () ->
+                        new StorageException(
+                                "a row of an evicted session is corrupt; keep the data directory and report this",
+                                null));
     }
 }

@@ -204,21 +204,6 @@ class EvictionTest {
     }
 
     @Test
-    void aGrowingBacklogOfBroadcastsDelaysAndThenRejects() {
-        enroll(3);
-        List<TestReceipt> receipts =
-                IntStream.range(0, 12)
-                        .mapToObj(_ -> node.publish("all/a", "x".repeat(100_000), AT_LEAST_ONCE))
-                        .toList();
-        node.run();
-        assertEquals(ReasonCode.SUCCESS, receipts.getFirst().outcome());
-        assertNull(receipts.get(5).outcome());
-        assertTrue(receipts.getLast().outcome().isError());
-        node.advanceSeconds(2);
-        assertEquals(ReasonCode.SUCCESS, receipts.get(5).outcome());
-    }
-
-    @Test
     void expiryLeavesNoRowsAndNoRoutes() {
         enroll(300);
         publish("all/a", "1");

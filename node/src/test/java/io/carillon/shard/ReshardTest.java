@@ -14,6 +14,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
@@ -88,6 +89,25 @@ class ReshardTest {
         assertDevicesReceive("all=queued", "all=half done", "all=pending", "all=after");
         node.advanceSeconds(5);
         node.assertEmptyStore();
+    }
+
+    @Test
+    void aPendingBroadcastKeepsItsPinnedMessage() throws IOException {
+        evictDevices();
+        String firmware = "x".repeat(2_000);
+        node.publish("all", firmware + 1, QoS.AT_LEAST_ONCE);
+        node.publish("all", firmware + 2, QoS.AT_LEAST_ONCE);
+        node.run();
+        assertEquals(2L * oldShards, node.metrics.broadcastsPending.get());
+
+        reshard();
+
+        for (int i = 0; i < DEVICES; i++) {
+            assertEquals(
+                    List.of("all=" + firmware + 1, "all=" + firmware + 2),
+                    received(TestClient.durable(node, "d" + i)));
+        }
+        assertEquals(List.of(), node.rows(Spaces.MESSAGES, Spaces.REFERENCES));
     }
 
     @Test

@@ -1,18 +1,16 @@
 package io.carillon.shard.evict;
 
-import static io.carillon.session.PublishOutcome.Stored.STORED;
-
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.BroadcastRow;
-import io.carillon.record.ShardRecord.RowsChanged;
+import io.carillon.record.PinnedMessage;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StoredQueues;
 import io.carillon.topic.Target;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +19,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +35,18 @@ final class Broadcasts {
     /** Publishers are slowed down from this fraction of the limits on. */
     private static final int CROWDED_PART = 8;
 
-    /** Well below {@code mqtt.publishTimeout}. */
-    private static final long HOLD_MILLIS = 5_000;
+    /**
+     * A reconnecting client reads all that it lacks at once, so this also slows publishers down.
+     */
+    private static final long CROWDED_PINNED_BYTES = 16 << 20;
+
+    /** Each slice of a pass reads its messages, and the backlog shrinks only when a pass ends. */
+    private static final long PASS_BYTES = 2 << 20;
+
+    private static final int SLICE_ENTRIES = 8_192;
+
+    /** The entry of a large message is a row of its own, which costs as much as so many others. */
+    private static final int LARGE_ENTRY_COST = 8;
 
     /** A smaller message is stored once per slice, so that a burst shares rows of the queues. */
     private static final int OWN_BLOCK_BYTES_MIN = 1_024;
@@ -46,16 +56,27 @@ final class Broadcasts {
     private final char kind;
     private final NavigableMap<Long, BroadcastRow> pending = new TreeMap<>();
 
-    /** The block of each large broadcast. */
+    /** The block of each large broadcast that is not pinned. */
     private final Map<Long, Long> blocks = new HashMap<>();
 
-    private final Deque<Runnable> heldAcknowledgements = new ArrayDeque<>();
-    private long bytes;
+    private final Map<@Nullable String, Integer> pendingByPublisher = new HashMap<>();
+    private final HeldAcknowledgements held;
+    private long heapBytes;
+    private long pinnedBytes;
+
+    /**
+     * One visit to the subscribers of some broadcasts.
+     *
+     * @param covered those that are complete afterwards
+     * @param end each session gets all that it lacks below this number
+     */
+    record Pass(List<BroadcastRow> covered, long end, int sliceSessions) {}
 
     Broadcasts(ShardContext shard, EvictedStore store, char kind) {
         this.kind = kind;
         this.shard = shard;
         this.store = store;
+        this.held = new HeldAcknowledgements(shard);
     }
 
     /** Returns true if more may be left. */
@@ -73,10 +94,11 @@ final class Broadcasts {
 
     void unload() {
         List.copyOf(pending.values()).forEach(this::forget);
+        held.releaseAll();
     }
 
-    Collection<BroadcastRow> pendingFrom(long number) {
-        return pending.tailMap(number).values();
+    Collection<BroadcastRow> pending(long from, long end) {
+        return pending.subMap(from, end).values();
     }
 
     /** Oldest first. */
@@ -85,7 +107,7 @@ final class Broadcasts {
     }
 
     void requireRoom() {
-        if (pending.size() >= PENDING_MAX || bytes >= shard.settings().memoryBytesMax()) {
+        if (pending.size() >= PENDING_MAX || heapBytes >= shard.settings().memoryBytesMax()) {
             shard.metrics().refused.increment();
             throw new ShardStopped("too many broadcasts are pending");
         }
@@ -93,77 +115,98 @@ final class Broadcasts {
 
     boolean isCrowded() {
         return pending.size() >= PENDING_MAX / CROWDED_PART
-                || bytes >= shard.settings().memoryBytesMax() / CROWDED_PART;
+                || pinnedBytes >= CROWDED_PINNED_BYTES
+                || heapBytes >= shard.settings().memoryBytesMax() / CROWDED_PART;
     }
 
     /** Returns the receipt to use. */
     @Nullable Receipt add(Publication publication, Set<String> filters, @Nullable Receipt receipt) {
-        boolean crowded = isCrowded();
+        boolean paced =
+                isCrowded()
+                        && pendingByPublisher.containsKey(publication.publisherId())
+                        && HeldAcknowledgements.appliesTo(publication);
+        Message message = publication.message();
+        PinnedMessage pinned =
+                message.bytes() >= OWN_BLOCK_BYTES_MIN && shard.settings().features().atLevel3()
+                        ? shard.queues().pin(message)
+                        : null;
         BroadcastRow broadcast =
                 new BroadcastRow(
                         store.totals().nextBroadcast(),
-                        publication.message(),
+                        pinned == null ? message : Message.of(message.topic(), new byte[0]),
                         publication.qos(),
                         publication.retain(),
                         publication.publisherId(),
-                        filters);
+                        filters,
+                        pinned);
         store.gather(broadcast);
         remember(broadcast);
         shard.journal().whenDurable(() -> {}, () -> forget(broadcast));
-        return receipt != null && crowded ? delayed(receipt) : receipt;
-    }
-
-    /**
-     * Backpressure: delays the acknowledgement until the backlog shrinks, for a few seconds at
-     * most.
-     */
-    private Receipt delayed(Receipt receipt) {
+        if (receipt == null || !paced) {
+            return receipt;
+        }
         return outcome -> {
-            if (outcome != STORED || !isCrowded()) {
+            if (outcome.needsRetry() || !isCrowded()) {
                 receipt.done(outcome);
-                return;
+            } else {
+                held.hold(publication, () -> receipt.done(outcome));
             }
-            if (heldAcknowledgements.isEmpty()) {
-                shard.loop().schedule(HOLD_MILLIS, this::acknowledge);
-            }
-            heldAcknowledgements.add(() -> receipt.done(outcome));
         };
     }
 
-    private void acknowledge() {
-        while (!heldAcknowledgements.isEmpty()) {
-            heldAcknowledgements.remove().run();
+    /**
+     * Plans a pass over the subscribers of a broadcast.
+     *
+     * @param covers whether a later broadcast has no other subscribers
+     */
+    Pass plan(BroadcastRow first, Predicate<BroadcastRow> covers, int sliceSessionsMax) {
+        List<BroadcastRow> covered = new ArrayList<>();
+        long end = 0;
+        long bytes = 0;
+        int cost = 0;
+        for (BroadcastRow each : pending.values()) {
+            if (bytes >= PASS_BYTES) {
+                break;
+            }
+            end = each.number() + 1;
+            cost += each.messageBytes() < OWN_BLOCK_BYTES_MIN ? 1 : LARGE_ENTRY_COST;
+            bytes += each.number() < first.number() ? 0 : each.messageBytes();
+            if (covers.test(each)) {
+                covered.add(each);
+            }
         }
+        return new Pass(covered, end, Math.clamp(SLICE_ENTRIES / cost, 1, sliceSessionsMax));
     }
 
-    /** Deletes broadcasts that all sessions have. */
-    void complete(List<BroadcastRow> done) {
-        shard.journal()
-                .append(
-                        new RowsChanged(
-                                done.stream()
-                                        .map(each -> store.keys.deletion(kind, each.number()))
-                                        .toList()));
-        done.forEach(this::forget);
+    /** Deletes the broadcasts of a finished pass, in one record with their pins. */
+    void complete(Pass pass) {
+        shard.journal().seal();
+        for (BroadcastRow done : pass.covered()) {
+            if (forget(done)) {
+                store.gatherDeletion(kind, done);
+                if (done.pinned() != null) {
+                    shard.queues().unpin(done.pinned());
+                }
+            }
+        }
         if (!isCrowded()) {
-            acknowledge();
+            held.releaseAll();
         }
     }
 
-    /** Queues all that these sessions lack, and closes their queues. */
-    void catchUp(List<EvictedQueue> queues) {
+    /** Queues all that these sessions lack below a number, and closes their queues. */
+    void catchUp(List<EvictedQueue> queues, long end) {
         boolean written = false;
         try {
-            for (BroadcastRow broadcast : pending.values()) {
+            for (BroadcastRow broadcast : pending(0, end)) {
                 Map<EvictedQueue, Target> receivers = receivers(broadcast, queues);
                 if (!receivers.isEmpty()) {
                     written = true;
                     enqueue(
                             broadcast,
                             receivers.size(),
-                            () ->
-                                    receivers.forEach(
-                                            (queue, target) -> queue.add(broadcast, target)));
+                            whole ->
+                                    receivers.forEach((queue, target) -> queue.add(whole, target)));
                 }
             }
         } finally {
@@ -187,28 +230,44 @@ final class Broadcasts {
     }
 
     /** Runs what adds the queue entries, so that they share a stored copy. */
-    void enqueue(BroadcastRow broadcast, int receivers, Runnable additions) {
-        Message message = broadcast.message();
-        if (message.bytes() < OWN_BLOCK_BYTES_MIN) {
-            shard.queues().begin(message, receivers > 1, false);
-            additions.run();
+    void enqueue(BroadcastRow broadcast, int receivers, Consumer<BroadcastRow> additions) {
+        StoredQueues queues = shard.queues();
+        PinnedMessage pinned = broadcast.pinned();
+        Message message = pinned == null ? broadcast.message() : queues.readPinned(pinned);
+        Runnable add = () -> additions.accept(broadcast.withMessage(message));
+        if (pinned != null) {
+            queues.addInBlock(message, pinned.block(), pinned.number(), add);
+        } else if (message.bytes() < OWN_BLOCK_BYTES_MIN) {
+            queues.begin(message, receivers > 1, false);
+            add.run();
         } else {
             long block = Objects.requireNonNullElse(blocks.remove(broadcast.number()), 0L);
-            blocks.put(broadcast.number(), shard.queues().addInBlock(message, block, additions));
+            blocks.put(
+                    broadcast.number(),
+                    queues.addInBlock(message, queues.isLive(block) ? block : 0, 1, add));
         }
     }
 
     private void remember(BroadcastRow broadcast) {
         pending.put(broadcast.number(), broadcast);
-        bytes += OVERHEAD_BYTES + broadcast.message().bytes();
-        shard.metrics().broadcastsPending.incrementAndGet();
+        count(broadcast, 1);
     }
 
-    private void forget(BroadcastRow broadcast) {
-        if (pending.remove(broadcast.number()) != null) {
-            blocks.remove(broadcast.number());
-            bytes -= OVERHEAD_BYTES + broadcast.message().bytes();
-            shard.metrics().broadcastsPending.decrementAndGet();
+    /** False if it was not pending. */
+    private boolean forget(BroadcastRow broadcast) {
+        if (pending.remove(broadcast.number()) == null) {
+            return false;
         }
+        blocks.remove(broadcast.number());
+        count(broadcast, -1);
+        return true;
+    }
+
+    private void count(BroadcastRow broadcast, int sign) {
+        heapBytes += (long) sign * (OVERHEAD_BYTES + broadcast.message().bytes());
+        pinnedBytes += broadcast.pinned() == null ? 0 : (long) sign * broadcast.messageBytes();
+        pendingByPublisher.merge(broadcast.publisherId(), sign, Integer::sum);
+        pendingByPublisher.remove(broadcast.publisherId(), 0);
+        shard.metrics().broadcastsPending.addAndGet(sign);
     }
 }

@@ -151,7 +151,7 @@ public final class EvictedSessions {
         EvictedQueue queue = new EvictedQueue(shard, store, row);
         DurableSession session = queue.session;
         new StateReader(shard.number(), shard.store()).exchanges(session);
-        broadcasts.catchUp(List.of(queue));
+        broadcasts.catchUp(List.of(queue), Long.MAX_VALUE);
         long nextBroadcast = loadedFanOut.skipPending(session.row().session());
         store.remove(queue.row(), session.subscriptions().values());
         if (session.outbox().isLoaded()) {
@@ -256,7 +256,7 @@ public final class EvictedSessions {
         EvictedQueue queue = new EvictedQueue(shard, store, row);
         List<BroadcastRow> due =
                 broadcasts.pending().stream().filter(each -> queue.target(each) != null).toList();
-        long bytes = due.stream().mapToLong(each -> each.message().bytes()).sum();
+        long bytes = due.stream().mapToLong(BroadcastRow::messageBytes).sum();
         Collection<Subscription> all = queue.session.subscriptions().values();
         return new SessionInfo(
                 shard.number(),

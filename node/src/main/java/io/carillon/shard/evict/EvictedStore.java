@@ -52,7 +52,7 @@ public final class EvictedStore {
     // These share a record with the queue entries and sequence numbers that they belong to.
     private final Supplier<ShardRecord> turnRecord = this::takeGathered;
     private final Map<String, EvictedRow> updated = new LinkedHashMap<>();
-    private final List<BroadcastRow> broadcasts = new ArrayList<>();
+    private final List<RowChange> broadcasts = new ArrayList<>();
     private final Map<Long, Long> progress = new LinkedHashMap<>();
 
     /** No stored expiry is earlier, so a scan skips the tombstones before it. */
@@ -196,8 +196,13 @@ public final class EvictedStore {
 
     void gather(BroadcastRow broadcast) {
         shard.journal().gather(turnRecord);
-        broadcasts.add(broadcast);
+        broadcasts.add(keys.row(broadcast));
         setTotals(totals.plusBroadcast());
+    }
+
+    void gatherDeletion(char kind, BroadcastRow broadcast) {
+        shard.journal().gather(turnRecord);
+        broadcasts.add(keys.deletion(kind, broadcast.number()));
     }
 
     /** The number of the next broadcast for a session in the heap, as stored. */
@@ -214,7 +219,7 @@ public final class EvictedStore {
     private ShardRecord takeGathered() {
         List<RowChange> rows = new ArrayList<>();
         updated.values().forEach(row -> rows.add(keys.row(stored(row))));
-        broadcasts.forEach(broadcast -> rows.add(keys.row(broadcast)));
+        rows.addAll(broadcasts);
         progress.forEach((session, next) -> rows.add(keys.progress(session, next)));
         rows.add(keys.row(totals));
         progress.clear();

@@ -9,16 +9,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies pending broadcasts into the queues of evicted sessions, in slices. Progress is in each
  * session's row, so a new leader skips the sessions that are done.
  */
-final class FanOut implements NamedTask {
+final class FanOut {
     private static final int SLICE_SESSIONS = 128;
-    private static final int SLICE_ENTRIES = 8_192;
 
     /** No client waits for a fan-out, so it pauses between slices while the backlog is small. */
     private static final long PAUSE_MILLIS = 400;
@@ -40,9 +38,10 @@ final class FanOut implements NamedTask {
 
     // One pass visits the subscribers of the oldest broadcast.
     private final Deque<String> filters = new ArrayDeque<>();
-    private List<BroadcastRow> covered = List.of();
+    private Broadcasts.@Nullable Pass pass;
     private @Nullable Subscribed position;
-    private boolean scheduled;
+    private boolean pausing;
+    private boolean hurrying;
     private long pauseMillis = PAUSE_MILLIS;
 
     FanOut(ShardContext shard, EvictedStore store, Broadcasts broadcasts) {
@@ -60,12 +59,17 @@ final class FanOut implements NamedTask {
     /** Schedules the next slice, if there is work. */
     void wake() {
         int backlog = broadcasts.pending().size();
-        if (!scheduled && backlog > 0) {
-            scheduled = true;
+        if (backlog == 0 || hurrying) {
+            return;
+        }
+        if (broadcasts.isCrowded()) { // publishers wait, so a pause that has begun does not count
+            hurrying = true;
+            shard.onceStored(() -> shard.schedule(0, new Step(true)));
+        } else if (!pausing) {
+            pausing = true;
             long start = shard.now();
-            boolean hurry = broadcasts.isCrowded();
             shard.onceStored(
-                    () -> shard.schedule(hurry ? 0 : pause(shard.now() - start) / backlog, this));
+                    () -> shard.schedule(pause(shard.now() - start) / backlog, new Step(false)));
         }
     }
 
@@ -73,61 +77,74 @@ final class FanOut implements NamedTask {
         return Math.clamp(commitMillis * COMMIT_PAUSE_FACTOR, pauseMillis, PAUSE_MILLIS_MAX);
     }
 
-    @Override
-    public void run() {
-        scheduled = false;
+    private void advance() {
         if (broadcasts.pending().isEmpty()
                 || !shard.journal().takesMore()
                 || !shard.diskSpace().mayGrow(shard.number())) {
             return;
         }
-        if (covered.isEmpty()) {
-            beginPass();
-        }
+        Broadcasts.Pass current = pass == null ? beginPass() : pass;
+        pass = current;
         if (!filters.isEmpty()) {
             long start = shard.now();
-            slice();
+            slice(current);
             pauseMillis =
                     Math.clamp(
                             (shard.now() - start) * PAUSE_FACTOR, PAUSE_MILLIS, PAUSE_MILLIS_MAX);
         }
         if (filters.isEmpty()) {
-            broadcasts.complete(covered);
-            covered = List.of();
+            broadcasts.complete(current);
+            pass = null;
         }
         wake();
     }
 
-    private void beginPass() {
-        Set<String> oldest = broadcasts.pending().iterator().next().filters();
-        filters.addAll(oldest);
-        covered =
-                broadcasts.pending().stream()
-                        .filter(each -> oldest.containsAll(each.filters()))
-                        .toList();
+    private Broadcasts.Pass beginPass() {
+        BroadcastRow oldest = broadcasts.pending().iterator().next();
+        filters.addAll(oldest.filters());
+        return broadcasts.plan(
+                oldest, each -> oldest.filters().containsAll(each.filters()), SLICE_SESSIONS);
     }
 
-    private void slice() {
-        int max = Math.clamp(SLICE_ENTRIES / broadcasts.pending().size(), 1, SLICE_SESSIONS);
+    private void slice(Broadcasts.Pass current) {
+        int max = current.sliceSessions();
         List<EvictedQueue> queues = new ArrayList<>();
         List<Subscribed> page =
-                store.subscriptions(filters.element(), position, 4 * SLICE_SESSIONS);
+                store.subscriptions(filters.element(), position, Math.max(4 * max, SLICE_SESSIONS));
         int visited = 0;
         while (visited < page.size() && queues.size() < max) {
             EvictedRow row = store.get(page.get(visited++).clientId());
-            if (row != null && row.nextBroadcast() <= covered.getLast().number()) {
+            if (row != null && row.nextBroadcast() <= current.covered().getLast().number()) {
                 queues.add(new EvictedQueue(shard, store, row));
             }
         }
-        broadcasts.catchUp(queues);
+        broadcasts.catchUp(queues, current.end());
         position = page.isEmpty() ? null : page.get(visited - 1);
         if (position == null) {
             filters.remove();
         }
     }
 
-    @Override
-    public String name() {
-        return "broadcast fan-out of shard " + shard.number();
+    private final class Step implements NamedTask {
+        private final boolean hurried;
+
+        Step(boolean hurried) {
+            this.hurried = hurried;
+        }
+
+        @Override
+        public void run() {
+            if (hurried) {
+                hurrying = false;
+            } else {
+                pausing = false;
+            }
+            advance();
+        }
+
+        @Override
+        public String name() {
+            return "broadcast fan-out of shard " + shard.number();
+        }
     }
 }

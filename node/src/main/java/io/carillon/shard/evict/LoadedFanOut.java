@@ -36,16 +36,17 @@ public final class LoadedFanOut implements NamedTask {
     private static final int INLINE_MIN = 4;
     private static final int INLINE_MAX = 1_024;
     private static final int SLICE_SESSIONS = 512;
-    private static final int SLICE_ENTRIES = 8_192;
 
     private final ShardContext shard;
     private final EvictedStore store;
     final Broadcasts broadcasts;
     private @Nullable BiConsumer<Publication, Target> writer;
 
-    // One pass visits the subscribers of the oldest broadcast's topic.
+    // One pass visits the subscribers of one topic. Topics take turns, so a backlog blocks no
+    // other.
+    private final LinkedHashMap<Topic, BroadcastRow> round = new LinkedHashMap<>();
     private Iterator<Target[]> remaining = Collections.emptyIterator();
-    private List<BroadcastRow> covered = List.of();
+    private Broadcasts.@Nullable Pass pass;
     private boolean scheduled;
 
     LoadedFanOut(ShardContext shard, EvictedStore store) {
@@ -107,10 +108,12 @@ public final class LoadedFanOut implements NamedTask {
 
     /** Queues all that these sessions lack. */
     public void catchUp(List<Client> clients) {
-        if (broadcasts.pending().isEmpty()) {
-            return;
+        if (!broadcasts.pending().isEmpty()) {
+            catchUp(clients, store.totals().nextBroadcast());
         }
-        long end = store.totals().nextBroadcast();
+    }
+
+    private void catchUp(List<Client> clients, long end) {
         long first = end;
         List<DurableSubscriber> behind = new ArrayList<>();
         for (Client client : clients) {
@@ -125,7 +128,7 @@ public final class LoadedFanOut implements NamedTask {
                 }
             }
         }
-        for (BroadcastRow broadcast : broadcasts.pendingFrom(first)) {
+        for (BroadcastRow broadcast : broadcasts.pending(first, end)) {
             enqueue(broadcast, behind);
         }
         behind.forEach(subscriber -> advance(subscriber, end));
@@ -142,21 +145,23 @@ public final class LoadedFanOut implements NamedTask {
                 receivers.put(each, target);
             }
         }
-        if (receivers.isEmpty()) {
-            return;
+        if (!receivers.isEmpty()) {
+            broadcasts.enqueue(broadcast, receivers.size(), whole -> write(whole, receivers));
         }
+    }
+
+    private void write(BroadcastRow broadcast, Map<DurableSubscriber, Target> receivers) {
         Publication publication =
                 new Publication(
                         broadcast.message(),
                         broadcast.qos(),
                         broadcast.retain(),
                         broadcast.publisherId());
-        BiConsumer<DurableSubscriber, Target> add =
+        receivers.forEach(
                 (subscriber, target) -> {
                     Objects.requireNonNull(writer).accept(publication, target);
                     advance(subscriber, broadcast.number() + 1);
-                };
-        broadcasts.enqueue(broadcast, receivers.size(), () -> receivers.forEach(add));
+                });
     }
 
     /** Null if the broadcast is not for this subscriber. */
@@ -205,27 +210,30 @@ public final class LoadedFanOut implements NamedTask {
                 || !shard.diskSpace().mayGrow(shard.number())) {
             return;
         }
-        List<BroadcastRow> pass = covered.isEmpty() ? beginPass() : covered;
-        covered = List.of(); // a slice that throws restarts the pass
-        int max = Math.clamp(SLICE_ENTRIES / broadcasts.pending().size(), 1, SLICE_SESSIONS);
+        Broadcasts.Pass current = pass == null ? beginPass() : pass;
+        pass = null; // a slice that throws restarts the pass
         List<Client> clients = new ArrayList<>();
-        while (clients.size() < max && remaining.hasNext()) {
+        while (clients.size() < current.sliceSessions() && remaining.hasNext()) {
             for (Target target : remaining.next()) {
                 collect(target, clients);
             }
         }
-        catchUp(clients);
+        catchUp(clients, current.end());
         if (remaining.hasNext()) {
-            covered = pass;
+            pass = current;
         } else {
             remaining = Collections.emptyIterator();
-            broadcasts.complete(pass);
+            broadcasts.complete(current);
         }
         wake();
     }
 
-    private List<BroadcastRow> beginPass() {
-        Topic topic = broadcasts.pending().iterator().next().message().topic();
+    private Broadcasts.Pass beginPass() {
+        if (round.isEmpty()) {
+            broadcasts.pending().forEach(each -> round.putIfAbsent(each.message().topic(), each));
+        }
+        BroadcastRow first = round.pollFirstEntry().getValue();
+        Topic topic = first.message().topic();
         remaining =
                 Arrays.asList(
                                 shard.trie()
@@ -233,9 +241,7 @@ public final class LoadedFanOut implements NamedTask {
                                         .targets(shard.deliveryLoop())
                                         .chunks())
                         .iterator();
-        return broadcasts.pending().stream()
-                .filter(each -> each.message().topic().equals(topic))
-                .toList();
+        return broadcasts.plan(first, each -> each.message().topic().equals(topic), SLICE_SESSIONS);
     }
 
     private static void collect(Target target, List<Client> clients) {

@@ -1,10 +1,12 @@
 package io.carillon.shard.reshard;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.BroadcastRow;
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
+import io.carillon.record.PinnedMessage;
 import io.carillon.record.Queued;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
@@ -18,6 +20,7 @@ import io.carillon.storage.Space;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,8 @@ final class BroadcastCopier {
     /** Broadcasts become blocks, with numbers above all that a shard ever reaches. */
     private static final long FIRST_BLOCK = 1L << 47;
 
+    private static final long CACHED_BYTES_MAX = 32 << 20;
+
     private final BufferedStore target;
     private final BufferedStore scratch;
     private final QueueCopier queues;
@@ -49,6 +54,9 @@ final class BroadcastCopier {
 
     /** Those of one old shard, whose leader had them in memory too; by block number. */
     private final Map<Long, BroadcastRow> pending = new LinkedHashMap<>();
+
+    private final Map<PinnedMessage, Message> cached = new HashMap<>();
+    private long cachedBytes;
 
     private record Offline(String clientId, int deliveryLoop, boolean online)
             implements Subscriber {}
@@ -111,6 +119,8 @@ final class BroadcastCopier {
 
     private void select(int oldShard, boolean forLoaded) {
         pending.clear();
+        cached.clear();
+        cachedBytes = 0;
         scratch.scan(
                 BROADCASTS,
                 Keys.shard(oldShard),
@@ -122,9 +132,26 @@ final class BroadcastCopier {
                     }
                     long block = Keys.number(oldShard, FIRST_BLOCK + broadcast.number());
                     queues.rememberBlock(
-                            Keys.of(block), ChunkRows.encode(List.of(broadcast.message())));
+                            Keys.of(block), ChunkRows.encode(List.of(message(broadcast))));
                     pending.put(block, broadcast);
                 });
+    }
+
+    private Message message(BroadcastRow broadcast) {
+        PinnedMessage pinned = broadcast.pinned();
+        if (pinned == null) {
+            return broadcast.message();
+        }
+        Message message = cached.get(pinned);
+        if (message == null) {
+            message =
+                    ChunkRows.decodeBlock(queues.oldBlock(pinned.block())).get(pinned.number() - 1);
+            if (cachedBytes < CACHED_BYTES_MAX) {
+                cached.put(pinned, message);
+                cachedBytes += message.bytes();
+            }
+        }
+        return message;
     }
 
     /** Appends the broadcasts that a session lacks to its queue, and returns its new row. */
@@ -147,7 +174,7 @@ final class BroadcastCopier {
                             broadcast.retain() && receiver.retainAsPublished(),
                             receiver.identifiers(),
                             null,
-                            broadcast.message(),
+                            message(broadcast),
                             end.bytesEver() + bytes);
             if (entry.qos().acknowledged() || qos0WhileOffline) {
                 Chunk chunk = new Chunk(session, each.getKey(), List.of(entry), new int[] {1});

@@ -37,16 +37,20 @@ final class QueueCopier {
         target.batch().put(Spaces.QUEUES, newKey, chunk);
     }
 
+    byte[] oldBlock(long number) {
+        byte[] messages = scratch.get(BLOCKS, Keys.of(number));
+        if (messages == null) {
+            throw new StorageException("its message block is missing", null);
+        }
+        return messages;
+    }
+
     private long reference(long oldBlock, int shard) {
         byte[] mapping = ByteBuffer.allocate(12).putLong(oldBlock).putInt(shard).array();
         long block = scratch.getNumber(BLOCKS, mapping);
         if (block == 0) {
-            byte[] messages = scratch.get(BLOCKS, Keys.of(oldBlock));
-            if (messages == null) {
-                throw new StorageException("its message block is missing", null);
-            }
             block = Keys.number(shard, ++counts[shard]);
-            target.batch().put(Spaces.MESSAGES, Keys.of(block), messages);
+            target.batch().put(Spaces.MESSAGES, Keys.of(block), oldBlock(oldBlock));
             scratch.putNumber(BLOCKS, mapping, block);
         }
         byte[] key = Keys.of(block);

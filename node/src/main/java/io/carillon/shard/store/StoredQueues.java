@@ -3,6 +3,7 @@ package io.carillon.shard.store;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
+import io.carillon.record.PinnedMessage;
 import io.carillon.record.QueueState;
 import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
@@ -63,6 +64,13 @@ public final class StoredQueues implements QueueStore {
     /** The stored block that has the message at hand, or 0; see {@link #addInBlock}. */
     private long reusedBlock;
 
+    private int reusedNumber;
+
+    /** References to the open block by {@link #pin}, and the last record that had any. */
+    private int pins;
+
+    private long lastPinRecord;
+
     /** Records taken so far, and how many of them are readable. */
     private long taken;
 
@@ -110,13 +118,15 @@ public final class StoredQueues implements QueueStore {
     /**
      * Queues a message in a block of its own, so that later calls can share the stored copy.
      *
-     * @param block what the last call for this message returned, or 0
+     * @param block a stored block that has the message, or 0 for a new one
+     * @param number the position of the message in that block
      * @param additions adds the entries
      */
-    public long addInBlock(Message message, long block, Runnable additions) {
+    public long addInBlock(Message message, long block, int number, Runnable additions) {
         journal.seal();
         begin(message, true, false);
-        reusedBlock = blocks.isLive(block) ? block : 0;
+        reusedBlock = block;
+        reusedNumber = number;
         sharedBlock = reusedBlock;
         try {
             additions.run();
@@ -128,6 +138,36 @@ public final class StoredQueues implements QueueStore {
             }
         }
         return sharedBlock;
+    }
+
+    /** True if the block is certainly still stored. */
+    public boolean isLive(long block) {
+        return blocks.isLive(block);
+    }
+
+    /**
+     * Stores a message until {@link #unpin}. It shares the copy of entries that were just added.
+     */
+    @SuppressWarnings("ReferenceEquality") // the very message that was begun
+    public PinnedMessage pin(Message message) {
+        journal.gather(turnRecord);
+        pins++;
+        lastPinRecord = taken + 1;
+        int number = shared == message ? share() : blocks.add(message);
+        return new PinnedMessage(blocks.openNumber(), number, message.bytes());
+    }
+
+    public Message readPinned(PinnedMessage pinned) {
+        if (lastPinRecord > readable) {
+            makeReadable();
+        }
+        return blocks.read(pinned.block()).get(pinned.number() - 1);
+    }
+
+    /** The record that pinned it must be sealed. */
+    public void unpin(PinnedMessage pinned) {
+        journal.gather(turnRecord);
+        blocks.release(pinned.block());
     }
 
     /** Stores an entry whose message is a copy of its own. */
@@ -146,7 +186,7 @@ public final class StoredQueues implements QueueStore {
             return 0;
         }
         if (reusedBlock != 0) {
-            return 1;
+            return reusedNumber;
         }
         if (sharedIn != taken) {
             sharedBlock = blocks.openNumber();
@@ -462,7 +502,8 @@ public final class StoredQueues implements QueueStore {
         journal.whenDurable(() -> readable = Math.max(readable, number));
         List<Chunk> chunks = new ArrayList<>(changed.size());
         List<Advance> advances = new ArrayList<>();
-        int references = 0;
+        int references = pins;
+        pins = 0;
         for (SessionQueue queue : changed) {
             queue.changed = false;
             Chunk chunk = queue.take(reusedBlock == 0 ? blocks.openNumber() : reusedBlock);
