@@ -1,5 +1,6 @@
 package io.carillon.simulation;
 
+import io.carillon.cluster.ShardId;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,15 @@ final class ClusterTestbed implements Testbed {
     @Override
     public void restart(int number) {
         simulation.boot(nodes.get(number));
+    }
+
+    @Override
+    public void transfer(int shard, int to) {
+        var _ =
+                nodes.get(leaderOf(shard))
+                        .running()
+                        .log
+                        .transfer(new ShardId(shard), nodes.get(to).id());
     }
 
     @Override

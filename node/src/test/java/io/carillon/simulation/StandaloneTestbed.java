@@ -101,6 +101,11 @@ final class StandaloneTestbed implements Testbed {
     }
 
     @Override
+    public void transfer(int shard, int to) {
+        throw new UnsupportedOperationException("a standalone node leads all shards");
+    }
+
+    @Override
     public long failures() {
         return failuresBefore + loops.stream().mapToLong(ManualLoop::failures).sum();
     }

@@ -37,6 +37,9 @@ public interface Testbed {
 
     void restart(int number);
 
+    /** Starts a planned leader change. */
+    void transfer(int shard, int to);
+
     /** Tasks that threw, and replicas that diverged. */
     long failures();
 }

@@ -27,8 +27,10 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
     private @Nullable String exclusion() {
         if (!clustered && condition.changesLeader()) {
             return "a standalone node has no other leader";
-        } else if (condition.restarts()
-                && (receiver.isClean() || entry == Entry.HANDOVER_FROM_CLEAN)) {
+        } else if ((condition.restarts()
+                        && (receiver.isClean() || entry == Entry.HANDOVER_FROM_CLEAN))
+                || (condition == Condition.FULL_AND_PUBLISHER_NODE_LOSS
+                        && entry == Entry.HANDOVER_FROM_CLEAN)) {
             return "a clean session ends with its node";
         } else if (condition == Condition.READER_DENIED
                 && (receiver.kind == QueueKind.SINK || receiver == Receiver.BRIDGE)) {

@@ -15,10 +15,14 @@ enum Condition {
     FULL_AND_LEADER_CHANGE,
     /** All nodes are killed at that moment. */
     RESTART,
-    FULL_AND_RESTART;
+    FULL_AND_RESTART,
+    /** The publisher's node is killed at that moment. It also leads the publisher's shard. */
+    FULL_AND_PUBLISHER_NODE_LOSS,
+    /** Every shard moves to another node, as in planned work. */
+    FULL_AND_LEADER_TRANSFER;
 
     boolean limitsCount() {
-        return this == FULL_BY_COUNT || this == FULL_AND_LEADER_CHANGE || this == FULL_AND_RESTART;
+        return this == FULL_BY_COUNT || (interrupts() && this != LEADER_CHANGE && this != RESTART);
     }
 
     boolean limitsQueue() {
@@ -26,14 +30,17 @@ enum Condition {
     }
 
     boolean changesLeader() {
-        return this == LEADER_CHANGE || this == FULL_AND_LEADER_CHANGE;
+        return this == LEADER_CHANGE
+                || this == FULL_AND_LEADER_CHANGE
+                || this == FULL_AND_PUBLISHER_NODE_LOSS
+                || this == FULL_AND_LEADER_TRANSFER;
     }
 
     boolean restarts() {
         return this == RESTART || this == FULL_AND_RESTART;
     }
 
-    boolean crashes() {
+    boolean interrupts() {
         return changesLeader() || restarts();
     }
 }

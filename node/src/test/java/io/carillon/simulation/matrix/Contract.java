@@ -83,7 +83,7 @@ final class Contract {
     }
 
     private boolean isStorageHealthy() {
-        return !condition.crashes() && condition != Condition.DISK_FULL;
+        return !condition.interrupts() && condition != Condition.DISK_FULL;
     }
 
     /**
@@ -223,11 +223,11 @@ final class Contract {
             left += count;
             if (exit != QueueExit.DELIVERED
                     && exit != QueueExit.MOVED
-                    && !(exit == QueueExit.AT_MOST_ONCE && condition.crashes())) {
+                    && !(exit == QueueExit.AT_MOST_ONCE && condition.interrupts())) {
                 assertEquals(0, count, "messages that left as " + exit);
             }
         }
-        if (!condition.crashes()) { // a killed node has counted changes that it did not commit
+        if (!condition.interrupts()) { // a killed node has counted changes that it did not commit
             assertEquals(
                     fixture.counter(node -> node.shards.metrics().queues.entered.sum()),
                     left,

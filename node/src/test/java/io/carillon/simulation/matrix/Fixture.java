@@ -44,6 +44,9 @@ final class Fixture {
     /** The node of the publishers, which at first does not lead that shard in a cluster. */
     final int home;
 
+    /** The shard of the publishers' sessions, which their node leads if it leads any. */
+    final int homeShard;
+
     /** The node of the subscribers: in a cluster, the third one. */
     final int subscriberNode;
 
@@ -63,6 +66,11 @@ final class Fixture {
         shard = CellSettings.receiverShard(cell.receiver());
         awaitReady();
         home = (nodes.leaderOf(shard) + 1) % nodes.size();
+        homeShard =
+                IntStream.range(0, Testbed.SHARDS)
+                        .filter(each -> each != shard && nodes.leaderOf(each) == home)
+                        .findFirst()
+                        .orElse(shard + 1);
         subscriberNode = (home + 1) % nodes.size();
         for (int i = 0; i < 2; i++) {
             ScriptedClient bystander = client(id("bystander", shard + i), subscriberNode);
@@ -92,7 +100,7 @@ final class Fixture {
     }
 
     ScriptedClient publisher() {
-        return client(id(PUBLISHER, shard + 1), home);
+        return client(id(PUBLISHER, homeShard), home);
     }
 
     void subscribeBystanders() {

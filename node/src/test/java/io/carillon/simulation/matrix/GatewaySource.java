@@ -46,7 +46,7 @@ final class GatewaySource implements Source {
         node.later(() -> socket.pipeline().addLast(gateway()).fireChannelActive());
         send(
                 new SnPacket.Connect(
-                        false, true, 1, 600, fixture.id(Fixture.PUBLISHER, fixture.shard + 1)));
+                        false, true, 1, 600, fixture.id(Fixture.PUBLISHER, fixture.homeShard)));
         fixture.everyStep(this::poll);
         destination.subscribe();
         fixture.subscribeBystanders();

@@ -10,7 +10,7 @@ final class HandoverSource implements Source {
 
     HandoverSource(Fixture fixture) {
         this.fixture = fixture;
-        member = fixture.client(fixture.id("member", fixture.shard + 1), fixture.home);
+        member = fixture.client(fixture.id("member", fixture.homeShard), fixture.home);
         member.persistent = fixture.cell.entry() != Entry.HANDOVER_FROM_CLEAN;
         member.stalled = true;
     }

@@ -2,6 +2,7 @@ package io.carillon.simulation.matrix;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.simulation.Testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,6 +11,8 @@ import java.util.stream.IntStream;
 final class Scenario {
     /** Longer than the broker's retry intervals, so that late duplicates arrive. */
     private static final long QUIET_MILLIS = 1_200;
+
+    private static final long COMMIT_MILLIS = 100;
 
     private final Fixture fixture;
     private final Condition condition;
@@ -83,29 +86,38 @@ final class Scenario {
         messages.add(source.emit(0));
         fixture.awaitReady();
         int leader = fixture.nodes.leaderOf(fixture.shard);
-        boolean losesAnswers = condition.crashes() && fixture.cell.clustered();
-        if (losesAnswers) {
+        if (condition == Condition.FULL_AND_LEADER_TRANSFER) {
+            for (int shard = 0; shard < Testbed.SHARDS; shard++) {
+                fixture.nodes.transfer(
+                        shard, (fixture.nodes.leaderOf(shard) + 1) % fixture.nodes.size());
+            }
+        } else if (condition.interrupts() && fixture.cell.clustered()) {
             // The leader still commits with the third node, but the publisher's node hears nothing.
             fixture.nodes.cut(leader, fixture.home);
         }
         for (int number = 1; number < source.count(); number++) {
             messages.add(source.emit(number));
-            if (condition.crashes()) {
-                fixture.step(); // so that the crash finds each message at another stage
+            if (condition.interrupts()) {
+                fixture.step(); // so that the fault finds each message at another stage
             }
         }
-        if (losesAnswers) {
-            fixture.run(100);
-        }
-        if (condition.changesLeader()) {
-            fixture.crash(leader);
-            fixture.await("another node leads", () -> fixture.nodes.leaderOf(fixture.shard) >= 0);
-            fixture.nodes.restart(leader);
-        } else if (condition.restarts()) {
-            IntStream.range(0, fixture.nodes.size()).forEach(fixture::crash);
-            IntStream.range(0, fixture.nodes.size()).forEach(fixture.nodes::restart);
+        fixture.run(fixture.cell.clustered() ? COMMIT_MILLIS : 0);
+        switch (condition) {
+            case LEADER_CHANGE, FULL_AND_LEADER_CHANGE -> failOver(leader);
+            case FULL_AND_PUBLISHER_NODE_LOSS -> failOver(fixture.home);
+            case RESTART, FULL_AND_RESTART -> {
+                IntStream.range(0, fixture.nodes.size()).forEach(fixture::crash);
+                IntStream.range(0, fixture.nodes.size()).forEach(fixture.nodes::restart);
+            }
+            default -> {}
         }
         fixture.awaitReady();
+    }
+
+    private void failOver(int node) {
+        fixture.crash(node);
+        fixture.awaitReady();
+        fixture.nodes.restart(node);
     }
 
     /** They share the user, and so the outbox, of the messages under test. */

@@ -14,11 +14,13 @@ import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A sink's real queue. This class stands in for the thread that writes it to a target. */
 final class SinkDestination implements Destination {
     private final Fixture fixture;
     private final SinkSession queue;
+    private @Nullable Shards writerNode;
     private final Received received = new Received("sink");
     private CompletableFuture<?> batch = CompletableFuture.completedFuture(null);
 
@@ -36,21 +38,34 @@ final class SinkDestination implements Destination {
 
     @Override
     public void subscribe() {
+        fixture.call(fixture.shard, this::enrol);
+    }
+
+    private CompletableFuture<SinkSession> enrol(Shards leader) {
+        writerNode = leader;
         Subscription subscription =
                 new Subscription(
                         TopicFilter.of(fixture.cell.entry().filter()),
-                        SubscriptionOptions.of(QoS.EXACTLY_ONCE),
+                        new SubscriptionOptions(
+                                QoS.EXACTLY_ONCE,
+                                false,
+                                true,
+                                SubscriptionOptions.RetainHandling.IF_NEW),
                         0);
-        fixture.call(
-                fixture.shard,
-                leader -> new SinkQueues(leader).enrol(queue, List.of(subscription)));
+        return new SinkQueues(leader).enrol(queue, List.of(subscription));
     }
 
     @Override
     public void drain() {
         fixture.everyStep(
                 () -> {
-                    if (batch.isDone() && fixture.leader(fixture.shard) instanceof Shards leader) {
+                    Shards leader = fixture.leader(fixture.shard);
+                    if (leader == null || writerNode == null) {
+                        return;
+                    }
+                    if (!leader.equals(writerNode) || batch.isCompletedExceptionally()) {
+                        batch = enrol(leader);
+                    } else if (batch.isDone()) {
                         batch = read(leader).thenCompose(entries -> write(leader, entries));
                     }
                 });
