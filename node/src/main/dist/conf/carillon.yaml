@@ -261,6 +261,8 @@ mqtt:
     #maxMessages: 100000
     # Maximum bytes in a client's queue
     #maxBytes: 64MiB
+    # Disk space for wills, due delayed messages and presence events that wait behind a full work queue or sink, and for each holding queue of a shared subscription
+    #reserveBytes: 1GiB
     # Overflow policy for a full queue: reject-new (drop the new message) or drop-oldest
     #policy: reject-new
     # Also queue QoS 0 messages for offline clients

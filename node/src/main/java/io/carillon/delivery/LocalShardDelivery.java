@@ -1,5 +1,6 @@
 package io.carillon.delivery;
 
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.SelectedMember;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DelaySettings;
@@ -45,6 +46,19 @@ public final class LocalShardDelivery implements ShardDelivery {
     }
 
     @Override
+    public void hold(Publication publication, String sharedFilter, @Nullable Receipt receipt) {
+        shards.give(
+                shards.number(sharedFilter),
+                new ShardMessage(publication, new Purpose.Member(sharedFilter), null),
+                receipt);
+    }
+
+    @Override
+    public boolean isShard(int deliveryLoop) {
+        return deliveryLoop >= firstShardLoop;
+    }
+
+    @Override
     public SelectedMember locate(String sharedFilter, Subscriber member) {
         int deliveryLoop = member.deliveryLoop();
         return deliveryLoop < firstShardLoop
@@ -83,6 +97,8 @@ public final class LocalShardDelivery implements ShardDelivery {
             Purpose purpose = new Purpose.Member(filter);
             ShardMessage shardMessage = new ShardMessage(publication, purpose, null);
             shards.give(shard, shardMessage, share(receipt));
+        } else if (publication.qos() == QoS.AT_LEAST_ONCE) {
+            hold(publication.returned(), one.selected().sharedFilter(), share(receipt));
         }
     }
 

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
@@ -18,14 +19,17 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final ShardDelivery shardDelivery;
     private final DelaySettings delays;
     private final boolean sparkplug;
+    private final BooleanSupplier level3;
     private final LongAdder certificates = new LongAdder();
 
     /**
@@ -62,6 +67,7 @@ public final class Router implements MessageRouter, ShardRouter {
         this.delays = features.delayed();
         this.sparkplug = features.sparkplug();
         this.trie = trie;
+        this.level3 = features.level3();
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
     }
@@ -96,10 +102,6 @@ public final class Router implements MessageRouter, ShardRouter {
         return routePlain(publication, known, selection, receipt);
     }
 
-    /**
-     * The certificate has QoS 1 so that it survives a failover, and no author, whose ACL would not
-     * allow its topic.
-     */
     private void routeBirth(
             Publication birth,
             Topic certificate,
@@ -107,25 +109,36 @@ public final class Router implements MessageRouter, ShardRouter {
             @Nullable Receipt receipt) {
         certificates.increment();
         PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
-        Message sent = birth.message();
-        Message copy =
-                new Message(certificate, sent.payload(), sent.properties(), sent.expiresAtMillis());
-        publishRetained(
-                new Publication(
-                        copy,
-                        QoS.AT_LEAST_ONCE,
-                        true,
-                        birth.publisherId(),
-                        birth.attachment(),
-                        null),
-                SharedSelection.NONE,
-                both.share());
+        publishRetained(certificateOf(birth, certificate), SharedSelection.NONE, both.share());
         PublishOutcome outcome =
                 routePlain(birth, null, selection, receipt == null ? null : both.share());
         if (receipt != null && outcome != null) {
             both.done(outcome);
         }
         both.seal();
+    }
+
+    /**
+     * It has QoS 1 so that it survives a failover, and no author, whose ACL would not allow its
+     * topic.
+     */
+    private static Publication certificateOf(Publication birth, Topic topic) {
+        Message sent = birth.message();
+        PublishSequence sequence = birth.sequence();
+        return new Publication(
+                new Message(topic, sent.payload(), sent.properties(), sent.expiresAtMillis()),
+                QoS.AT_LEAST_ONCE,
+                true,
+                birth.publisherId(),
+                birth.attachment(),
+                sequence == null
+                        ? null
+                        : new PublishSequence(
+                                PublishSequence.source(sequence.session(), 0),
+                                sequence.number(),
+                                sequence.repeat()),
+                null,
+                Publication.Source.BROKER);
     }
 
     /** How many Sparkplug birth certificates were routed. */
@@ -217,7 +230,7 @@ public final class Router implements MessageRouter, ShardRouter {
     public SharedSelection choose(Topic topic) {
         SharedGroup[] groups = trie.hasGroups() ? trie.match(topic).groups() : NO_GROUPS;
         if (groups.length == 0) {
-            return SharedSelection.NONE;
+            return SharedSelection.EMPTY;
         }
         List<SharedSelection.One> each = new ArrayList<>(groups.length);
         for (SharedGroup group : groups) {
@@ -226,13 +239,35 @@ public final class Router implements MessageRouter, ShardRouter {
                 each.add(one(group.filter(), member));
             }
         }
-        return new SharedSelection(each);
+        return new SharedSelection(each, true);
     }
 
     @Override
-    public void retry(Publication publication, Receipt receipt) {
-        LoopTargets[] loops = trie.match(publication.message().topic()).deliveryLoops();
-        deliver(publication, loops, List.of(), List.of(), receipt);
+    public @Nullable PublishOutcome obstacle(Topic topic, boolean retain) {
+        return shardDelivery.obstacle(trie, topic, retain);
+    }
+
+    @Override
+    public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
+        Topic topic = publication.message().topic();
+        if (delays.appliesTo(topic)) {
+            publish(publication, receipt);
+            return;
+        }
+        PublishReceipt whole = new PublishReceipt(receipt);
+        Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
+        if (certificate != null) {
+            retry(certificateOf(publication, certificate), SharedSelection.EMPTY, whole.share());
+        }
+        if (publication.retain()) {
+            shardDelivery.retain(publication, whole);
+        }
+        LoopTargets[] shards =
+                Arrays.stream(trie.match(topic).deliveryLoops())
+                        .filter(each -> shardDelivery.isShard(each.deliveryLoop()))
+                        .toArray(LoopTargets[]::new);
+        shardDelivery.deliver(publication, shards, List.of(), selection.inShards().each(), whole);
+        whole.seal();
     }
 
     @Override
@@ -240,7 +275,7 @@ public final class Router implements MessageRouter, ShardRouter {
         Target member = trie.pickFor(sharedFilter, null);
         return member == null
                 ? SharedSelection.NONE
-                : new SharedSelection(List.of(one(sharedFilter, member)));
+                : new SharedSelection(List.of(one(sharedFilter, member)), true);
     }
 
     private SharedSelection.One one(TopicFilter sharedFilter, Target member) {
@@ -250,6 +285,11 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void give(Publication publication, SharedSelection selection, Receipt receipt) {
+        Target member = selection.each().getFirst().target();
+        if (member != null && !member.subscriber().acceptsHandover()) {
+            receipt.done(SharedSettings.NO_ROOM);
+            return;
+        }
         List<SharedSelection.One> chosen = deliverToChosen(publication, selection);
         if (chosen.isEmpty()) {
             receipt.done(STORED);
@@ -265,7 +305,15 @@ public final class Router implements MessageRouter, ShardRouter {
             String leavingClientId,
             Receipt receipt) {
         Target member = trie.pickFor(sharedFilter, null);
-        if (member == null || deliverAtEventLoop(publication, member)) {
+        if (member == null) {
+            receipt.done(NO_SUBSCRIBERS);
+        } else if (publication.sequence() == null
+                && member.subscriber().acceptsHandover()
+                && deliverAtEventLoop(publication.from(Publication.Source.HANDOVER), member)) {
+            receipt.done(STORED);
+        } else if (publication.qos().acknowledged()) {
+            shardDelivery.hold(publication.returned(), sharedFilter.text(), receipt);
+        } else if (deliverAtEventLoop(publication, member)) {
             receipt.done(STORED);
         } else {
             deliver(publication, NO_LOOPS, List.of(member), List.of(), receipt);
@@ -278,6 +326,10 @@ public final class Router implements MessageRouter, ShardRouter {
      */
     private List<Target> pick(Publication publication, Match match, SharedSelection selection) {
         List<Target> further = List.of();
+        // A leader of an earlier release may have stored an incomplete choice.
+        if (selection.complete() && level3.getAsBoolean()) {
+            return further;
+        }
         for (SharedGroup group : match.groups()) {
             if (!selection.isEmpty() && selection.has(group.filter().text())) {
                 continue;

@@ -1,13 +1,16 @@
 package io.carillon.delivery;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.DropRecord;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
+import io.carillon.topic.TopicTrie;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,17 @@ public interface ShardDelivery {
 
     /** Sends a delayed message to the shard of its user. */
     void delay(Publication publication, @Nullable Receipt receipt);
+
+    /** Sends a {@link Publication.Source#RETURNED} message to the shard of its group. */
+    void hold(Publication publication, String sharedFilter, @Nullable Receipt receipt);
+
+    /** Whether the subscribers of a delivery loop are persistent sessions. */
+    boolean isShard(int deliveryLoop);
+
+    /** See {@link io.carillon.shard.api.ShardRouter#obstacle}. */
+    default @Nullable PublishOutcome obstacle(TopicTrie trie, Topic topic, boolean retain) {
+        return null;
+    }
 
     /** The shard or node of a shared subscription's member. */
     SelectedMember locate(String sharedFilter, Subscriber member);

@@ -222,6 +222,10 @@ public enum Metric {
             "cause",
             "not-authorized",
             "Delayed messages that were rejected, or dropped when due"),
+    HANDOVER_MESSAGES(
+            GAUGE,
+            "shared.handover.messages",
+            "Messages of departed shared subscribers that wait until another member has room"),
     OUTBOX_MESSAGES(
             GAUGE,
             "outbox.messages",

@@ -222,6 +222,7 @@ final class Counters {
                 .read(Metric.DELAYED_PUBLISHED, shards.delayedPublished::sum)
                 .read(Metric.DELAYED_OVER_LIMIT, shards.delayedOverLimit::sum)
                 .read(Metric.DELAYED_NOT_AUTHORIZED, shards.delayedNotAuthorized::sum)
+                .read(Metric.HANDOVER_MESSAGES, shards.handoverMessages::get)
                 .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
                 .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum)
                 .read(Metric.WILLS, shards.wills::sum)

@@ -55,7 +55,8 @@ final class Features {
                         config.get(MqttKeys.SHARED_MAX_BACKLOG),
                         config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
                 workQueues(connectors, config.get(ClusterKeys.SHARDS)),
-                () -> level.isAtLeast(FeatureLevel.V3));
+                () -> level.isAtLeast(FeatureLevel.V3),
+                config.get(MqttKeys.QUEUE_RESERVE_BYTES));
     }
 
     private static DeclaredQueues workQueues(Connectors connectors, int shards) {

@@ -24,6 +24,10 @@ final class PublishingFields {
     private static final int PRINCIPAL = 32;
     private static final int SAME_PUBLISHER = 64;
 
+    // The source. Earlier releases ignore these bits.
+    private static final int FROM_BROKER = 8;
+    private static final int FROM_MEMBER = 128;
+
     private static final int MATCHING = 1;
     private static final int MEMBER = 2;
     private static final int RETAINING = 3;
@@ -53,6 +57,7 @@ final class PublishingFields {
                                 | (publication.retain() ? RETAIN : 0)
                                 | (sequence == null ? 0 : ORIGIN)
                                 | (principal == null ? 0 : PRINCIPAL)
+                                | bits(publication.source())
                                 | (samePublisher ? SAME_PUBLISHER : 0));
         if (!samePublisher) {
             out.putOptionalText(publication.publisherId());
@@ -114,8 +119,27 @@ final class PublishingFields {
                         publisherId,
                         attachment,
                         sequence,
-                        principal);
+                        principal,
+                        source(flags));
         return new Publishing(receipt, sender, publication, List.of(parts));
+    }
+
+    private static int bits(Publication.Source source) {
+        return switch (source) {
+            case PUBLISHER -> 0;
+            case BROKER -> FROM_BROKER;
+            case RETURNED -> FROM_MEMBER;
+            case HANDOVER -> FROM_BROKER | FROM_MEMBER;
+        };
+    }
+
+    private static Publication.Source source(int flags) {
+        return switch (flags & (FROM_BROKER | FROM_MEMBER)) {
+            case 0 -> Publication.Source.PUBLISHER;
+            case FROM_BROKER -> Publication.Source.BROKER;
+            case FROM_MEMBER -> Publication.Source.RETURNED;
+            default -> Publication.Source.HANDOVER;
+        };
     }
 
     private static boolean isSamePublisher(Publication one, Publication other) {

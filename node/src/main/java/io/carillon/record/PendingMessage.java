@@ -3,6 +3,7 @@ package io.carillon.record;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the user name or client ID whose shard it belongs in
  * @param origin the source under which receivers deduplicate it; 0 until it is in the outbox
+ * @param picks where it goes for shared subscriptions; empty until it is published
  */
 public record PendingMessage(
         String owner,
@@ -17,7 +19,23 @@ public record PendingMessage(
         Message message,
         QoS qos,
         boolean retain,
-        @Nullable Author author) {
+        @Nullable Author author,
+        List<SelectedMember> picks) {
+    public PendingMessage(
+            String owner,
+            long origin,
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable Author author) {
+        this(owner, origin, message, qos, retain, author, List.of());
+    }
+
+    public PendingMessage withPicks(List<SelectedMember> chosen) {
+        return new PendingMessage(owner, origin, message, qos, retain, author, chosen);
+    }
+
+    /** As a new message of that source, with no members chosen. */
     public PendingMessage withOrigin(long source) {
         return new PendingMessage(owner, source, message, qos, retain, author);
     }
@@ -28,6 +46,9 @@ public record PendingMessage(
         out.putByte(qos.level()).putFlag(retain).putFlag(author != null);
         if (author != null) {
             author.principal().putTo(out.putText(author.clientId()));
+        }
+        if (!picks.isEmpty()) {
+            SelectedMember.putAll(out, picks);
         }
         return out.toBytes();
     }
@@ -42,8 +63,7 @@ public record PendingMessage(
                                 MessageFields.get(in, null),
                                 QoS.of(in.getByte()),
                                 in.getFlag(),
-                                in.getFlag()
-                                        ? new Author(in.getText(), Principal.from(in))
-                                        : null));
+                                in.getFlag() ? new Author(in.getText(), Principal.from(in)) : null,
+                                in.atEnd() ? List.of() : SelectedMember.getAll(in)));
     }
 }

@@ -8,4 +8,16 @@ package io.carillon.record;
  * @param number from 1
  * @param repeat true if it may have been routed before: only then is it compared
  */
-public record PublishSequence(long session, long number, boolean repeat) {}
+public record PublishSequence(long session, long number, boolean repeat) {
+    /** A negative source that differs for each pair of arguments, barring a 63-bit collision. */
+    public static long source(long scope, long number) {
+        long mixed = (number + scope * 0x9E3779B97F4A7C15L) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ mixed >>> 29) * 0x94D049BB133111EBL;
+        return mixed ^ mixed >>> 32 | Long.MIN_VALUE;
+    }
+
+    /** Identifies the same message on a path where it can overtake others of its source. */
+    public PublishSequence unordered() {
+        return new PublishSequence(source(session, number), 1, repeat);
+    }
+}

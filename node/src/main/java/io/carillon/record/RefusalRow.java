@@ -1,16 +1,23 @@
 package io.carillon.record;
 
 import io.carillon.bytes.FieldWriter;
+import java.util.List;
 
 /**
- * A QoS 2 message that a full queue refused while other receivers may have accepted it.
+ * A QoS 2 message that one receiver rejected while other receivers may have accepted it.
  *
  * @param number the sequence number under which it was routed
  * @param fingerprint tells its retransmission from a new message with the same packet identifier
  * @param receivedMillis when the client last sent it
- * @param sinkFull true if a sink still needs it; false if a queue's policy dropped it
+ * @param lacking true if a receiver still needs it; false if a queue's policy dropped it
+ * @param picks where it goes for shared subscriptions
  */
-public record RefusalRow(long number, long fingerprint, long receivedMillis, boolean sinkFull) {
+public record RefusalRow(
+        long number,
+        long fingerprint,
+        long receivedMillis,
+        boolean lacking,
+        List<SelectedMember> picks) {
     public static RefusalRow decode(byte[] value) {
         return RowFormat.read(
                 value,
@@ -19,7 +26,8 @@ public record RefusalRow(long number, long fingerprint, long receivedMillis, boo
                                 row.getNumber(),
                                 row.getNumber(),
                                 row.getNumber(),
-                                row.getByte() != 0));
+                                row.getByte() != 0,
+                                row.atEnd() ? List.of() : SelectedMember.getAll(row)));
     }
 
     /** The number comes first: it is all that earlier releases read of this row. */
@@ -28,7 +36,10 @@ public record RefusalRow(long number, long fingerprint, long receivedMillis, boo
         row.putNumber(number);
         row.putNumber(fingerprint);
         row.putNumber(receivedMillis);
-        row.putByte(sinkFull ? 1 : 0);
+        row.putByte(lacking ? 1 : 0);
+        if (!picks.isEmpty()) {
+            SelectedMember.putAll(row, picks);
+        }
         return row.toBytes();
     }
 }

@@ -10,8 +10,6 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
 /** The format on disk of every row: what stands behind a key. Each starts with its version. */
@@ -180,32 +178,13 @@ public final class Rows {
     public static byte[] encode(InboundRow inbound) {
         FieldWriter row = RowFormat.begin(10 + 32 * inbound.picks().size());
         row.putNumber(inbound.number());
-        row.putNumber(inbound.picks().size());
-        for (SelectedMember selected : inbound.picks()) {
-            row.putText(selected.sharedFilter());
-            row.putNumber(
-                    switch (selected) {
-                        case SelectedMember.InShard(String _, int shard) -> shard;
-                        case SelectedMember.OnNode(String _, long start) -> start; // negative
-                    });
-        }
+        SelectedMember.putAll(row, inbound.picks());
         return row.toBytes();
     }
 
     public static InboundRow decodeInbound(byte[] value) {
         FieldReader row = RowFormat.open(value);
-        long number = row.getNumber();
-        int count = row.getCount();
-        List<SelectedMember> picks = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            String filter = row.getText();
-            long shardOrStart = row.getNumber(Long.MIN_VALUE, Integer.MAX_VALUE);
-            picks.add(
-                    shardOrStart < 0
-                            ? new SelectedMember.OnNode(filter, shardOrStart)
-                            : new SelectedMember.InShard(filter, (int) shardOrStart));
-        }
-        return new InboundRow(number, picks);
+        return new InboundRow(row.getNumber(), SelectedMember.getAll(row));
     }
 
     public static byte[] encode(DeduplicationRow origin) {

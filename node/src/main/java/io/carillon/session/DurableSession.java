@@ -149,6 +149,7 @@ public final class DurableSession {
     /** A client is there; sending begins with the next {@link Outbox#sendQueued}. */
     public void attach(int receiveMaximum) {
         outbox.attach(receiveMaximum);
+        inbound.attached();
     }
 
     /** The client is gone. */

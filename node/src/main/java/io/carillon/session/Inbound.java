@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inbound {
 
+    private static final long REJECTING_MILLIS = 1_000;
+
     private final long session;
     private final Map<Integer, Exchange> exchanges = new HashMap<>();
     private final ArrayDeque<Exchange> unanswered = new ArrayDeque<>();
@@ -42,6 +44,11 @@ public final class Inbound {
 
     /** The highest number of those that did. */
     private long lastAgain;
+
+    /** The last rejection before numbering, and the last time at which it was still unanswered. */
+    private @Nullable Exchange unnumbered;
+
+    private long unnumberedMillis;
 
     Inbound(long session) {
         this.session = session;
@@ -67,7 +74,7 @@ public final class Inbound {
             this.picks = picks;
         }
 
-        /** True if the message was refused before, and only sinks can still lack it. */
+        /** True if the message was refused before, so only some receivers lack it. */
         public boolean isRetry() {
             return retry;
         }
@@ -181,6 +188,38 @@ public final class Inbound {
     }
 
     /**
+     * Rejects a new message, in its turn, without numbering it. So are those sent right behind it,
+     * which would otherwise be numbered out of the order of their retransmissions.
+     *
+     * @param obstacle null if the message could be routed
+     * @return false if the message is not rejected
+     */
+    public boolean reject(
+            Publish packet, @Nullable PublishOutcome obstacle, long nowMillis, Effects effects) {
+        Exchange last = unnumbered;
+        if (obstacle != null || last != null && last.waiting) {
+            unnumberedMillis = nowMillis;
+        } else if (last == null || Math.abs(nowMillis - unnumberedMillis) > REJECTING_MILLIS) {
+            unnumbered = null;
+            return false;
+        }
+        Exchange exchange =
+                new Exchange(packet.packetId(), new PublishSequence(session, 0, false), List.of());
+        exchange.outcome = obstacle == null && last != null ? last.outcome : obstacle;
+        exchange.waiting = true;
+        unnumbered = exchange;
+        unanswered.add(exchange);
+        answer(effects);
+        return true;
+    }
+
+    /** A new connection retransmits what was rejected without a number. */
+    void attached() {
+        unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
+        unnumbered = null;
+    }
+
+    /**
      * Reopens the exchange of a refused message; null if the packet is a new message. The refusal
      * remains its stored form until PUBREL.
      */
@@ -195,16 +234,17 @@ public final class Inbound {
         }
         refused.add(
                 packet.packetId(),
-                new RefusalRow(row.number(), row.fingerprint(), nowMillis, row.sinkFull()),
+                new RefusalRow(
+                        row.number(), row.fingerprint(), nowMillis, row.lacking(), row.picks()),
                 effects);
         Exchange exchange =
                 new Exchange(
                         packet.packetId(),
                         new PublishSequence(session, row.number(), true),
-                        List.of());
+                        row.picks());
         exchange.retry = true;
         exchange.outcome =
-                row.sinkFull() ? null : new Dropped("a full queue dropped its first transmission");
+                row.lacking() ? null : new Dropped("a full queue dropped its first transmission");
         open(exchange);
         return exchange;
     }
@@ -272,16 +312,15 @@ public final class Inbound {
     }
 
     /**
-     * Only a full queue's refusal keeps the message's number. After a storage error no shard has a
-     * record of what it missed, and a later number would make the retransmission look like a
-     * duplicate.
+     * The message keeps its number, unless no shard has a record of what it missed: then a later
+     * number would make the retransmission look like a duplicate.
      */
     private void fail(Exchange exchange, PublishOutcome error, Effects effects) {
         close(exchange.packetId);
         if (exchange.retry) {
             return;
         }
-        if (!error.isRecorded(false) && !(error instanceof Dropped)) {
+        if (!error.isRecorded(true) && !(error instanceof Dropped)) {
             effects.append(new InboundCompleted(session, exchange.packetId));
             return;
         }
@@ -290,7 +329,8 @@ public final class Inbound {
                         exchange.sequence.number(),
                         RefusedPublishes.fingerprint(Objects.requireNonNull(exchange.message)),
                         exchange.receivedMillis,
-                        error.needsRetry());
+                        error.needsRetry(),
+                        exchange.picks);
         refused().add(exchange.packetId, row, effects);
     }
 

@@ -4,24 +4,19 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
-import io.carillon.session.Inbound;
-import io.carillon.session.PublishOutcome;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.Receipt;
-import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.LoadedFanOut;
-import io.carillon.shard.queue.Reassignment;
+import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.queue.RetainedFeed;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
@@ -40,8 +35,16 @@ final class ClientCommands {
     private final SendScheduler scheduler;
     private final SubscriptionCheck check;
     private final LoadedFanOut broadcasts;
+    private final HoldingQueues holding;
+    private final ExactlyOncePublishes exactlyOnce;
 
-    ClientCommands(ShardContext shard, SendScheduler scheduler, LoadedFanOut broadcasts) {
+    ClientCommands(
+            ShardContext shard,
+            SendScheduler scheduler,
+            LoadedFanOut broadcasts,
+            HoldingQueues holding) {
+        this.holding = holding;
+        this.exactlyOnce = new ExactlyOncePublishes(shard);
         this.broadcasts = broadcasts;
         this.shard = shard;
         this.scheduler = scheduler;
@@ -152,7 +155,7 @@ final class ClientCommands {
         for (Packet packet : packets) {
             switch (packet) {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
-                case Publish publish -> publish(client, session, publish, effects);
+                case Publish _, Pubrel _ -> exactlyOnce.receive(client, session, packet, effects);
                 case Puback(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
                         denied(client, session, id, packet);
                 case Pubrec(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
@@ -185,7 +188,7 @@ final class ClientCommands {
                         : List.of();
         if (!sent.isEmpty() && sent.getFirst().sharedFilter() != null) {
             client.requireSubscriber().skipForAWhile(shard);
-            if (Reassignment.start(shard, client, sent.getFirst(), _ -> finish.run())) {
+            if (holding.reassign(sent.getFirst(), finish)) {
                 return;
             }
         }
@@ -217,64 +220,5 @@ final class ClientCommands {
         }
         shard.sessionQuota().count(client);
         return reasons;
-    }
-
-    /**
-     * A QoS 2 message: taken under a number, routed, and answered once both are durable
-     * [MQTT-4.3.3-8] [MQTT-4.3.3-9].
-     */
-    private void publish(
-            Client client, DurableSession session, Publish packet, ClientEffects effects) {
-        shard.journal().requireRoom();
-        boolean isNew = !session.inbound().knows(packet.packetId());
-        SharedSelection chosen =
-                isNew ? shard.publisher().get().choose(topic(packet)) : SharedSelection.NONE;
-        Inbound.Exchange exchange = session.publish(packet, chosen.picks(), shard.now(), effects);
-        if (exchange == null) {
-            return;
-        }
-        SharedSelection selection = isNew ? chosen : SharedSelection.again(exchange.picks());
-        Publication publication =
-                new Publication(
-                        packet.message(),
-                        packet.qos(),
-                        packet.retain(),
-                        client.id,
-                        client.attachment,
-                        exchange.sequence(),
-                        shard.settings().needsPrincipal(topic(packet), packet.retain())
-                                ? client.principal
-                                : null);
-
-        Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
-        Runnable route =
-                exchange.isRetry()
-                        ? () -> shard.publisher().get().retry(publication, receipt)
-                        : () -> shard.publisher().get().publish(publication, selection, receipt);
-        if (shard.settings().isClustered()) {
-            // Or the next leader might number it otherwise, or choose others.
-            shard.journal().whenDurable(route);
-            return;
-        }
-        if (!selection.isEmpty()) {
-            shard.journal().flush(); // no crash takes the choice back, and not what came of it
-        }
-        route.run();
-    }
-
-    private static Topic topic(Publish packet) {
-        return packet.message().topic();
-    }
-
-    private void routed(
-            Client client,
-            DurableSession session,
-            Inbound.Exchange exchange,
-            PublishOutcome outcome) {
-        if (!session.ended()) {
-            ClientEffects effects = new ClientEffects(shard, client);
-            session.routed(exchange, outcome, effects);
-            effects.flush();
-        }
     }
 }

@@ -1,20 +1,15 @@
 package io.carillon.shard;
 
-import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
-import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
@@ -26,20 +21,15 @@ import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
 import io.carillon.shard.queue.DeduplicationTable;
-import io.carillon.shard.queue.DeferredPublications;
 import io.carillon.shard.queue.QueueSampler;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.SendScheduler;
-import io.carillon.shard.queue.SequenceCheck;
-import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.work.WorkQueues;
-import io.carillon.topic.Target;
-import io.carillon.topic.Targets;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +62,7 @@ final class Leadership {
     private final RetainedStore retaining;
     private final SendScheduler scheduler;
     private final QueueSampler queueRounds;
-    private final SequenceCheck sequenceCheck = new SequenceCheck();
-    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
-    private final DeferredPublications deferred;
+    private final PublishIntake intake;
     private final ShardOutbox outbox;
     private final Presence presence;
     private final WorkQueues workQueues;
@@ -92,12 +80,17 @@ final class Leadership {
         this.presence = new Presence(context, outbox);
         this.sessions = new Sessions(context);
         this.attachments = new Attachments(context, sessions, scheduler, presence);
-        this.commands = new ClientCommands(context, scheduler, sessions.evicted().loadedFanOut());
+        this.commands =
+                new ClientCommands(
+                        context, scheduler, sessions.evicted().loadedFanOut(), sessions.holding());
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.retaining = new RetainedStore(context, deduplication);
-        this.deferred = new DeferredPublications(context, queueing::hasRoom);
+
         this.delayed = new DelayedMessages(context, outbox, deduplication);
+        this.intake =
+                new PublishIntake(
+                        context, deduplication, queueing, retaining, delayed, sessions.holding());
         this.workQueues = new WorkQueues(context, sessions, attachments::nextAttachment);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, loader, presence);
@@ -134,7 +127,7 @@ final class Leadership {
     /** Nothing more becomes durable: tells who waits, and lets the clients of sessions go. */
     void stop(String reason) {
         journal.stop();
-        deferred.run();
+        intake.release();
         reattachBarrier.end(ReasonCode.SERVER_UNAVAILABLE, reason);
         attachments.stop(reason);
         workQueues.end(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
@@ -143,7 +136,7 @@ final class Leadership {
     /** Another node is about to lead: whoever is connected is sent there, as are all commands. */
     void pause(String reason) {
         journal.pause();
-        deferred.run();
+        intake.release();
         reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
         workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
@@ -162,7 +155,7 @@ final class Leadership {
         if (imports != null) {
             imports.ended();
         }
-        deferred.run();
+        intake.release();
         reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
         workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
@@ -185,6 +178,7 @@ final class Leadership {
         queueRounds.forget();
         outbox.forget();
         delayed.forget();
+        sessions.holding().forget();
         return false;
     }
 
@@ -369,97 +363,8 @@ final class Leadership {
 
     // The router's side; each on the shard's loop.
 
-    void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
-        if (receipt != null && deferred.concerns(publication)) {
-            deferred.add(publication, () -> store(publication, targets, receipt));
-        } else {
-            store(publication, targets, receipt);
-        }
-    }
-
-    private void store(Publication publication, Targets targets, @Nullable Receipt receipt) {
-        try {
-            queueing.enqueue(publication, targets, receipt);
-        } catch (RuntimeException e) {
-            logUnexpected(e);
-            deduplication.forget();
-            fail(receipt);
-        }
-    }
-
-    /** Takes what comes by the cluster's ways, or sends it back if something before is missing. */
-    void take(ShardMessage shardMessage, @Nullable Receipt receipt) {
-        ShardMessage.Order order = shardMessage.order();
-        if (order == null || receipt == null) {
-            taken(shardMessage, receipt);
-            return;
-        }
-        switch (sequenceCheck.take(order)) {
-            // What comes again is known by its number, unless it was sent back.
-            case NEXT, TAKEN -> taken(shardMessage, sequenceCheck.watched(order, receipt));
-            case BEHIND_A_GAP -> receipt.done(NOT_LEADER);
-        }
-    }
-
-    /** To whoever matches now: while the shard is led here all its sessions are in the trie. */
-    private void taken(ShardMessage shardMessage, @Nullable Receipt receipt) {
-        Publication publication = shardMessage.publication();
-        switch (shardMessage.purpose()) {
-            case ShardMessage.Purpose.Retaining _ -> retain(publication, receipt);
-            case ShardMessage.Purpose.Delaying _ ->
-                    storeOrDefer(
-                            publication,
-                            receipt,
-                            () -> queueing.storeWith(delayed::add, publication, receipt));
-            case ShardMessage.Purpose.Matching _ -> {
-                if (!stalePublishFilter.isStale(publication)) {
-                    match(publication, receipt);
-                } else if (receipt != null) {
-                    receipt.done(StalePublishFilter.SUPERSEDED);
-                }
-            }
-            case ShardMessage.Purpose.Member(String text, long _) -> {
-                TopicFilter filter = TopicFilter.of(text);
-                Target member = context.trie().pickAt(filter, context.deliveryLoop());
-                if (member != null) {
-                    enqueue(publication, member.alone(), receipt);
-                } else if (!queueing.isKnown(publication, text, receipt)) {
-                    queueing.redispatch(publication, filter, "", receipt); // it left meanwhile
-                }
-            }
-        }
-    }
-
-    private void match(Publication publication, @Nullable Receipt receipt) {
-        Topic topic = publication.message().topic();
-        Targets targets = context.trie().match(topic).targets(context.deliveryLoop());
-        if (targets.size() > 0) {
-            enqueue(publication, targets, receipt);
-        } else if (receipt != null) {
-            receipt.done(STORED); // nobody wants it any more
-        }
-    }
-
-    void retain(Publication publication, @Nullable Receipt receipt) {
-        storeOrDefer(publication, receipt, () -> retaining.retain(publication, receipt));
-    }
-
-    private void storeOrDefer(Publication publication, @Nullable Receipt receipt, Runnable write) {
-        if (receipt != null && deferred.concerns(publication)) {
-            deferred.add(publication, () -> storeNow(write, receipt));
-        } else {
-            storeNow(write, receipt);
-        }
-    }
-
-    private void storeNow(Runnable write, @Nullable Receipt receipt) {
-        try {
-            write.run();
-        } catch (RuntimeException e) {
-            logUnexpected(e);
-            deduplication.forget();
-            fail(receipt);
-        }
+    PublishIntake intake() {
+        return intake;
     }
 
     RetainedStore retained() {

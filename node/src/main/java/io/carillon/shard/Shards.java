@@ -300,7 +300,8 @@ public final class Shards implements SessionOwner, RetainedSource {
      */
     public void enqueue(
             int number, Publication publication, Targets targets, @Nullable Receipt receipt) {
-        shards[number].post(receipt, leader -> leader.enqueue(publication, targets, receipt));
+        shards[number].post(
+                receipt, leader -> leader.intake().enqueue(publication, targets, receipt));
     }
 
     /**
@@ -314,7 +315,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             metrics.refused.increment();
             return;
         }
-        shards[number].post(receipt, leader -> leader.take(shardMessage, receipt));
+        shards[number].post(receipt, leader -> leader.intake().receive(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */
@@ -330,7 +331,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** Sets or clears the retained message of the publication's topic. */
     public void retain(Publication publication, @Nullable Receipt receipt) {
         of(publication.message().topic().name())
-                .post(receipt, leader -> leader.retain(publication, receipt));
+                .post(receipt, leader -> leader.intake().retain(publication, receipt));
     }
 
     /** {@inheritDoc} One shard, or all for a wildcard. */

@@ -26,6 +26,11 @@ public interface Subscriber {
         return false;
     }
 
+    /** False while a clean session takes no more of another member's backlog. */
+    default boolean acceptsHandover() {
+        return true;
+    }
+
     /** Never changes while subscribed. */
     default Partitions partitions() {
         return Partitions.ALL;

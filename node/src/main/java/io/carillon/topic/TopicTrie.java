@@ -286,6 +286,11 @@ public final class TopicTrie {
         return group != null && group.hasReadyMember();
     }
 
+    /** Whether a shared subscription has any member, on any node. */
+    public boolean hasMembers(TopicFilter sharedFilter) {
+        return group(sharedFilter) != null;
+    }
+
     private @Nullable SharedGroup group(TopicFilter sharedFilter) {
         String name = nameOf(sharedFilter);
         Node node = tree.find(patternOf(sharedFilter));

@@ -79,7 +79,18 @@ class RowsFuzzTest {
                                                 Set.of("a/#"))
                                         .encode()),
                         seed(EVICTED_TOTALS, new EvictedTotals(1, 2, 3, 4, 5, 6).encode()),
-                        seed(REFUSAL, new RefusalRow(1, 2, 3, true).encode()),
+                        seed(REFUSAL, new RefusalRow(1, 2, 3, true, List.of()).encode()),
+                        seed(
+                                REFUSAL,
+                                new RefusalRow(
+                                                1,
+                                                2,
+                                                3,
+                                                true,
+                                                List.of(
+                                                        new SelectedMember.InShard(
+                                                                "$share/g/a", 3)))
+                                        .encode()),
                         seed(
                                 RETAINED,
                                 Rows.encode(new RetainedRow(MESSAGE, QoS.AT_LEAST_ONCE, author))),

@@ -14,6 +14,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.InboundRow;
 import io.carillon.session.Inbound.Exchange;
+import io.carillon.session.PublishOutcome.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -189,8 +190,14 @@ class InboundTest {
     }
 
     @Test
-    void aStorageErrorDoesNotKeepTheNumber() {
-        routed(publish(1, false), ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+    void aRecordedRejectionKeepsTheNumber() {
+        bench.session.routed(publish(1, false), Reason.DISK_FULL.because("full"), bench);
+        assertEquals(1, publish(1, true).sequence().number());
+    }
+
+    @Test
+    void anUnrecordedRejectionDoesNotKeepTheNumber() {
+        bench.session.routed(publish(1, false), Reason.NOT_SENT.because("too large"), bench);
         assertEquals(2, publish(1, true).sequence().number());
     }
 }

@@ -22,6 +22,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.record.SelectedMember;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
@@ -36,6 +37,7 @@ import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionImport;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
@@ -44,6 +46,7 @@ import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
+import io.carillon.topic.Subscriber;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
@@ -93,13 +96,20 @@ class LeadershipChangeTest {
         told.clear();
     }
 
+    private record OtherMember(int deliveryLoop, String clientId, boolean online)
+            implements Subscriber {}
+
     /** Members of shared subscriptions at other shards. */
     private static final class Elsewhere extends NoPublisher {
         private int got;
 
         @Override
-        public void redispatch(
-                Publication publication, TopicFilter filter, String leaving, Receipt receipt) {
+        public SharedSelection choose(TopicFilter filter) {
+            return SharedSelection.again(List.of(new SelectedMember.InShard(filter.text(), 1)));
+        }
+
+        @Override
+        public void give(Publication publication, SharedSelection selection, Receipt receipt) {
             got++;
             receipt.done(STORED);
         }
@@ -445,6 +455,9 @@ class LeadershipChangeTest {
     @Test
     void whatAnotherShardsMemberHasComesToNobodyHere() {
         String group = "$share/g/a/+";
+        trie.subscribe(
+                new OtherMember(0, "other", true),
+                TestClient.subscription(group, QoS.EXACTLY_ONCE));
         assertEquals(ReasonCode.SUCCESS, giveMember(group));
         assertEquals(1, elsewhere.got);
         log.lose();

@@ -80,10 +80,10 @@ class SharedSubscriptionTest {
         TestClient staying = TestClient.durable(node, "staying");
         staying.subscribe(FILTER, QoS.EXACTLY_ONCE);
         TestClient.connect(node, "leaving", DURABLE.clean()).endSession();
-        List<String> got =
-                staying.takeAndAcknowledge().stream()
-                        .filter(text -> text.startsWith("publish"))
-                        .toList();
+        List<String> packets = new ArrayList<>(staying.takeAndAcknowledge());
+        node.advanceSeconds(1); // what exceeds half of its queue has waited
+        packets.addAll(staying.takeAndAcknowledge());
+        List<String> got = packets.stream().filter(text -> text.startsWith("publish")).toList();
         assertEquals(600, got.size());
         for (int i = 0; i < 600; i++) {
             assertEquals("publish a=x" + i + " q2 #" + (i + 1), got.get(i));

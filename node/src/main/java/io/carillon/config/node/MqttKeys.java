@@ -327,6 +327,13 @@ public final class MqttKeys {
                     "64MiB",
                     "Maximum bytes in a client's queue");
 
+    public static final Key<Long> QUEUE_RESERVE_BYTES =
+            KEYS.of(
+                    "mqtt.queue.reserveBytes",
+                    Units.bytes("1KiB", "1TiB"),
+                    "1GiB",
+                    "Disk space for wills, due delayed messages and presence events that wait behind a full work queue or sink, and for each holding queue of a shared subscription");
+
     public static final Key<QueuePolicy> QUEUE_POLICY =
             KEYS.clusterWide(
                     "mqtt.queue.policy",

@@ -16,6 +16,7 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.Delivery;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
+import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 final class TransientSubscriber implements LoopSubscriber, DropListener {
+    // The rest of a departed member's backlog stays on disk.
+    private static final int HANDOVER_MESSAGES_MAX = 512;
+    private static final long HANDOVER_BYTES_MAX = 1024 * 1024;
+
     private final ClientConnection connection;
     private final Broker broker;
     private final String clientId;
@@ -49,6 +54,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable RetainedFeed retained;
     private volatile boolean online = true;
     private volatile boolean stalled;
+    private volatile boolean crowded;
     private boolean denied;
 
     /** What this session's queue counts for in the memory of the loop. */
@@ -129,7 +135,32 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return stalled;
     }
 
+    @Override
+    public boolean acceptsHandover() {
+        return !crowded;
+    }
+
+    /** Half of the queue stays free for new messages. */
+    private boolean declines(Publication publication) {
+        if (publication.source() != Publication.Source.HANDOVER
+                || !publication.qos().acknowledged()
+                || session.waiting() == 0) {
+            return false;
+        }
+        QueueLimits limits = broker.limits().queue().of(Client.principal(identity));
+        if (isMemoryFull()
+                || session.waiting() >= Math.min(HANDOVER_MESSAGES_MAX, limits.messagesMax() / 2)
+                || session.waitingBytes() + publication.message().bytes()
+                        > Math.min(HANDOVER_BYTES_MAX, limits.bytesMax() / 2)) {
+            crowded = true;
+        }
+        return crowded;
+    }
+
     private void updateStalled() {
+        if (crowded && session.waiting() == 0) {
+            crowded = false;
+        }
         boolean now =
                 denied
                         || broker.features()
@@ -145,7 +176,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     @Override
     public void deliver(Publication publication, Target target) {
         try {
-            if (!online) {
+            if (!online || declines(publication)) {
                 passOn(publication.with(null), target.sharedFilter());
                 return;
             }
@@ -432,7 +463,23 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** Another member gets what came through a shared subscription. */
     private void passOn(Publication publication, @Nullable TopicFilter sharedFilter) {
         if (sharedFilter != null) {
-            broker.router().redispatch(publication, sharedFilter, clientId, _ -> {});
+            broker.router()
+                    .redispatch(
+                            publication,
+                            sharedFilter,
+                            clientId,
+                            outcome -> {
+                                if (outcome.needsRetry()) {
+                                    connection
+                                            .deliveryLoop()
+                                            .post(
+                                                    () ->
+                                                            dropped(
+                                                                    publication.message(),
+                                                                    publication.qos(),
+                                                                    DropListener.Cause.QUEUE_FULL));
+                                }
+                            });
         }
     }
 

@@ -59,6 +59,10 @@ final class DeliveryBudget {
         return bytes.get(state.ordinal());
     }
 
+    boolean hasUnavailable() {
+        return of(State.UNAVAILABLE) > 0;
+    }
+
     long total() {
         return of(State.AVAILABLE) + of(State.FAILING_OVER) + of(State.UNAVAILABLE);
     }

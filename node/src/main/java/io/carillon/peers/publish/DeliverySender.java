@@ -107,7 +107,7 @@ final class DeliverySender {
 
     private static void enqueue(PendingDelivery delivery) {
         DeliveryStream stream = delivery.stream();
-        if (stream.rejects(delivery.failsFast())) {
+        if (delivery.publication().sequence() == null && stream.rejects(delivery.failsFast())) {
             delivery.done(DeliveryStream.NO_QUORUM);
             return;
         }

@@ -5,6 +5,7 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ final class DeliveryStream {
 
     private volatile State state;
     private long leaderlessMillis;
-    private long bytes;
+    private final AtomicLong bytes = new AtomicLong();
     private long deliveries;
 
     private @Nullable NodeId leader;
@@ -81,9 +82,12 @@ final class DeliveryStream {
         return state == State.UNAVAILABLE;
     }
 
-    /** Whether a new delivery is rejected; see {@link io.carillon.shard.api.Receipt#failsFast}. */
+    /**
+     * Whether a new delivery is rejected; see {@link io.carillon.shard.api.Receipt#failsFast}. Any
+     * thread.
+     */
     boolean rejects(boolean failsFast) {
-        return isUnavailable() && (failsFast || !budget.admits(bytes));
+        return isUnavailable() && (failsFast || !budget.admits(bytes.get()));
     }
 
     /** Counts time without a leader; true if that has just made the shard unavailable. */
@@ -116,15 +120,15 @@ final class DeliveryStream {
     }
 
     private void enter(State next) {
-        budget.add(state, -deliveries, -bytes);
-        budget.add(next, deliveries, bytes);
+        budget.add(state, -deliveries, -bytes.get());
+        budget.add(next, deliveries, bytes.get());
         state = next;
     }
 
     private void count(int sign, PendingDelivery delivery) {
         long change = (long) sign * delivery.bytes();
         deliveries += sign;
-        bytes += change;
+        bytes.lazySet(bytes.get() + change);
         budget.add(state, sign, change);
     }
 

@@ -2,6 +2,7 @@ package io.carillon.peers.publish;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.DeliveryLoop;
@@ -9,6 +10,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicTrie;
@@ -47,13 +49,19 @@ public final class LocalSharedMembers {
     /** Gives it to one of them, if it is not for those of a former start: these may have it. */
     void deliver(Publication publication, Purpose.Member purpose, Receipt share) {
         boolean isFormer = purpose.start() != Purpose.Member.ANY_START && purpose.start() != self;
-        if (isFormer) {
+        if (isFormer && publication.qos() != QoS.AT_LEAST_ONCE) {
             share.done(STORED);
             return;
         }
         TopicFilter filter = TopicFilter.of(purpose.sharedFilter());
         Target member = trie.pickHere(filter, DeliveryLoops.TRANSIENTS, null);
-        if (member == null) {
+        if (publication.source() == Publication.Source.HANDOVER
+                && (member == null || !member.subscriber().acceptsHandover())) {
+            PublishSequence sequence = publication.sequence();
+            boolean delivered =
+                    sequence != null && sharedDeduplication.has(sequence, filter.text());
+            share.done(delivered ? STORED : SharedSettings.NO_ROOM);
+        } else if (member == null) {
             redispatch(publication, filter, share);
         } else {
             DeliveryLoop deliveryLoop = eventLoops.get(member.subscriber().deliveryLoop());
@@ -62,16 +70,13 @@ public final class LocalSharedMembers {
         }
     }
 
-    /**
-     * They have left, with it or while it was on its way. It goes on once, and under the number of
-     * the way that it takes from here.
-     */
+    /** They have left, with it or while it was on its way. It goes on once. */
     private void redispatch(Publication publication, TopicFilter filter, Receipt share) {
         PublishSequence sequence = publication.sequence();
         if (sequence != null && !sharedDeduplication.take(sequence, filter.text())) {
             share.done(STORED);
         } else {
-            publisher.get().redispatch(publication.with(null), filter, "", share);
+            publisher.get().redispatch(publication, filter, "", share);
         }
     }
 }

@@ -136,7 +136,14 @@ public final class PeerPublishReceiver {
         ShardMessage.Order order = part.order(sender);
         switch (order == null ? SequenceCheck.Place.NEXT : sequenceCheck.take(order)) {
             case NEXT -> deliver(publication, part.purpose(), share);
-            case TAKEN -> share.done(STORED);
+            // A handover may have been declined the first time.
+            case TAKEN -> {
+                if (publication.source() == Publication.Source.HANDOVER) {
+                    deliver(publication, part.purpose(), share);
+                } else {
+                    share.done(STORED);
+                }
+            }
             case BEHIND_A_GAP -> share.done(NOT_LEADER);
         }
     }

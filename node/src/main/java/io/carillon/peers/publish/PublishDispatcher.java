@@ -34,9 +34,11 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
+import io.carillon.topic.Match;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
+import io.carillon.topic.TopicTrie;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -180,12 +182,52 @@ public final class PublishDispatcher implements ShardDelivery {
                 () -> dispatchOne(publication, toShard(shard), new Purpose.Delaying(), receipt));
     }
 
+    @Override
+    public void hold(Publication publication, String sharedFilter, @Nullable Receipt receipt) {
+        DeliveryStream stream = toShard(shards.number(sharedFilter));
+        loop.execute(
+                () -> dispatchOne(publication, stream, new Purpose.Member(sharedFilter), receipt));
+    }
+
+    @Override
+    public boolean isShard(int deliveryLoop) {
+        return switch (deliveryLoops.kind(deliveryLoop)) {
+            case SHARD, REMOTE_SHARD -> true;
+            case EVENT_LOOP, PEER -> false;
+        };
+    }
+
+    @Override
+    public @Nullable PublishOutcome obstacle(TopicTrie trie, Topic topic, boolean retain) {
+        if (isOverBudget()) {
+            return OVER_BUDGET;
+        }
+        if (!budget.hasUnavailable()) {
+            return null;
+        }
+        Match match = trie.match(topic);
+        boolean rejected = retain && toShard(shards.number(topic.name())).rejects(false);
+        for (LoopTargets each : match.deliveryLoops()) {
+            int at = each.deliveryLoop();
+            rejected |=
+                    isShard(at)
+                            && each.wants(topic)
+                            && toShard(deliveryLoops.shardOf(at)).rejects(false);
+        }
+        // These may need any shard.
+        rejected |=
+                !budget.admits(0)
+                        && (match.groups().length > 0
+                                || shards.features().delayed().appliesTo(topic));
+        return rejected ? DeliveryStream.NO_QUORUM : null;
+    }
+
     private void dispatchOne(
             Publication publication,
             DeliveryStream stream,
             Purpose purpose,
             @Nullable Receipt whole) {
-        if (whole != null && isOverBudget()) {
+        if (whole != null && publication.sequence() == null && isOverBudget()) {
             whole.done(OVER_BUDGET);
             return;
         }
@@ -210,7 +252,9 @@ public final class PublishDispatcher implements ShardDelivery {
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable Receipt whole) {
-        if (whole != null && (isOverBudget() || isRejectedWhole(publication, match, whole))) {
+        if (whole != null
+                && publication.sequence() == null
+                && (isOverBudget() || isRejectedWhole(publication, match, whole))) {
             whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
             return;
         }
@@ -267,7 +311,7 @@ public final class PublishDispatcher implements ShardDelivery {
         return toShard(shards.number(publication.message().topic().name()));
     }
 
-    /** If that incarnation is gone, a retry is dropped: its member may have the message. */
+    /** If that incarnation is gone, a QoS 2 retry is dropped: its member may have the message. */
     private void dispatchToNode(
             Publication publication,
             OnNode selected,
@@ -282,6 +326,8 @@ public final class PublishDispatcher implements ShardDelivery {
         } else if (firstAttempt != null) {
             Purpose anyStart = new Purpose.Member(selected.sharedFilter());
             submit(publication, memberStream(firstAttempt.subscriber()), anyStart, shareOf(parts));
+        } else if (publication.qos() == QoS.AT_LEAST_ONCE) {
+            hold(publication.returned(), selected.sharedFilter(), shareOf(parts));
         }
     }
 

@@ -21,6 +21,14 @@ public final class SharedDeduplication {
     /** Each shared subscription brings a message once. */
     private record Source(long session, String sharedFilter) {}
 
+    boolean has(PublishSequence sequence, String sharedFilter) {
+        synchronized (sources) {
+            return sources.getOrDefault(
+                            new Source(sequence.session(), sharedFilter), TakenNumbers.NONE)
+                    .has(sequence.number());
+        }
+    }
+
     /** True if it was not given before: it is from now on. */
     boolean take(PublishSequence sequence, String sharedFilter) {
         Source source = new Source(sequence.session(), sharedFilter);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the number that an exactly-once publisher gave it, or null
  * @param principal what its publisher has proven to be, for a retained message and for sinks; else
  *     null
+ * @param source decides what a full receiver does with it
  */
 public record Publication(
         Message message,
@@ -25,7 +26,30 @@ public record Publication(
         @Nullable String publisherId,
         long attachment,
         @Nullable PublishSequence sequence,
-        @Nullable Principal principal) {
+        @Nullable Principal principal,
+        Source source) {
+    /** Who keeps the message if a receiver has no room. */
+    public enum Source {
+        /** Its publisher, which gets the rejection. */
+        PUBLISHER,
+        /** The broker: a will, a due delayed message or an event. It may use a queue's reserve. */
+        BROKER,
+        /** A shared group's holding queue. A member accepts it only with room to spare. */
+        HANDOVER,
+        /** No one: its member has left, and it goes to the group's holding queue. */
+        RETURNED
+    }
+
+    public Publication(
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable String publisherId,
+            long attachment,
+            @Nullable PublishSequence sequence,
+            @Nullable Principal principal) {
+        this(message, qos, retain, publisherId, attachment, sequence, principal, Source.PUBLISHER);
+    }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
         this(message, qos, retain, publisherId, 0, null, null);
@@ -49,6 +73,25 @@ public record Publication(
 
     /** The same under another number. */
     public Publication with(@Nullable PublishSequence other) {
-        return new Publication(message, qos, retain, publisherId, attachment, other, principal);
+        return new Publication(
+                message, qos, retain, publisherId, attachment, other, principal, source);
+    }
+
+    /** As it goes back to its shared group. */
+    public Publication returned() {
+        return with(sequence == null ? null : sequence.unordered()).from(Source.RETURNED);
+    }
+
+    public Publication from(Source other) {
+        return new Publication(
+                message, qos, retain, publisherId, attachment, sequence, principal, other);
+    }
+
+    /**
+     * Whether it comes again under the same number after a rejection. Any other message is retried
+     * as a new one, so its rejection must stand.
+     */
+    public boolean keepsItsNumber() {
+        return sequence != null && (source == Source.BROKER || sequence.session() > 0);
     }
 }

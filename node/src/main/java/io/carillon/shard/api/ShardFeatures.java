@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param presence whether new connections of this node get events; depends on the feature level
  * @param level3 whether the formats of feature level 3 may be written and sent
+ * @param reserveBytes {@code mqtt.queue.reserveBytes}
  */
 public record ShardFeatures(
         DelaySettings delayed,
@@ -14,7 +15,8 @@ public record ShardFeatures(
         boolean sparkplug,
         SharedSettings shared,
         DeclaredQueues workQueues,
-        BooleanSupplier level3) {
+        BooleanSupplier level3,
+        long reserveBytes) {
     public static final ShardFeatures NONE =
             new ShardFeatures(
                     DelaySettings.OFF, () -> false, false, SharedSettings.OFF, DeclaredQueues.of());
@@ -27,6 +29,17 @@ public record ShardFeatures(
             SharedSettings shared,
             DeclaredQueues workQueues) {
         this(delayed, presence, sparkplug, shared, workQueues, () -> true);
+    }
+
+    /** With the default reserve. */
+    public ShardFeatures(
+            DelaySettings delayed,
+            BooleanSupplier presence,
+            boolean sparkplug,
+            SharedSettings shared,
+            DeclaredQueues workQueues,
+            BooleanSupplier level3) {
+        this(delayed, presence, sparkplug, shared, workQueues, level3, 1L << 30);
     }
 
     public boolean atLevel3() {

@@ -17,6 +17,10 @@ public final class ShardMetrics {
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();
     public final LongAdder sharedReassigned = new LongAdder();
+
+    /** In the holding queues of shared groups. */
+    public final AtomicLong handoverMessages = new AtomicLong();
+
     public final LongAdder wills = new LongAdder();
     public final LongAdder sessionsExpired = new LongAdder();
     public final LongAdder subscriptionsTooMany = new LongAdder();

@@ -2,12 +2,18 @@ package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes what a shard publishes by itself: wills, and messages of its clients that are numbered
  * first.
  */
 public interface ShardRouter {
+    PublishOutcome OUT_OF_SYNC =
+            Reason.NOT_SENT.because("this node is not in sync with the cluster");
+
     /**
      * Routes a publication to all that match. Any thread.
      *
@@ -28,20 +34,32 @@ public interface ShardRouter {
      */
     void publish(Publication publication, SharedSelection selection, Receipt receipt);
 
+    /** Whether this node knows all subscriptions, so a choice made now is complete. Any thread. */
+    default boolean isInSync() {
+        return true;
+    }
+
     /**
-     * Routes a numbered publication again that a full sink refused. Shards recognize the number,
-     * and queue it only for sinks that lack it. It is neither retained again nor given to shared
-     * subscriptions. Any thread.
+     * Why a message must not be routed now; null if it may. Ask before numbering it: a numbered
+     * message waits for its receivers however long that takes. Any thread.
+     */
+    default @Nullable PublishOutcome obstacle(Topic topic, boolean retain) {
+        return null;
+    }
+
+    /**
+     * Routes a rejected publication again, to shards only. They recognize its number, and store it
+     * only for receivers that lack it. Any thread.
      *
      * @param receipt always told, perhaps before the call returns
      */
-    void retry(Publication publication, Receipt receipt);
+    void retry(Publication publication, SharedSelection selection, Receipt receipt);
 
     /** Chooses another member of a shared subscription, by what is known now. Any thread. */
     SharedSelection choose(TopicFilter sharedFilter);
 
     /**
-     * Gives a message to those chosen, and to nobody else. Any thread.
+     * Offers a message of a holding queue to the one chosen member. Any thread.
      *
      * @param receipt always told, perhaps before the call returns
      */
@@ -49,7 +67,7 @@ public interface ShardRouter {
 
     /**
      * Gives a message that a leaving member of a shared subscription did not acknowledge to another
-     * member, or drops it where there is none. Any thread.
+     * member, through the group's holding queue if necessary. Any thread.
      *
      * @param leavingClientId the client that does not get it again
      */

@@ -119,6 +119,11 @@ public record ShardSettings(
         return reattachMillis > 0;
     }
 
+    /** Whether every shard leader records each rejection of a numbered message. */
+    public boolean recordsRejections() {
+        return features.atLevel3();
+    }
+
     public ShardSettings with(ShardFeatures enabled) {
         return new ShardSettings(
                 queue,

@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  * The member of each shared subscription that gets a message, chosen before it is routed: where
  * they are is stored with the message's number, so that it goes there again if it is routed again.
  * Immutable.
+ *
+ * @param complete false if groups may be missing from it; the router picks for those
  */
-public record SharedSelection(List<One> each) {
-    /** Nobody of any. */
-    public static final SharedSelection NONE = new SharedSelection(List.of());
+public record SharedSelection(List<One> each, boolean complete) {
+    /** Nothing is chosen yet. */
+    public static final SharedSelection NONE = new SharedSelection(List.of(), false);
+
+    /** No group gets the message. */
+    public static final SharedSelection EMPTY = new SharedSelection(List.of(), true);
 
     public SharedSelection {
         each = List.copyOf(each);
@@ -29,9 +34,9 @@ public record SharedSelection(List<One> each) {
     /** What was chosen before, and stored. */
     public static SharedSelection again(List<SelectedMember> picks) {
         return picks.isEmpty()
-                ? NONE
+                ? EMPTY
                 : new SharedSelection(
-                        picks.stream().map(selected -> new One(selected, null)).toList());
+                        picks.stream().map(selected -> new One(selected, null)).toList(), true);
     }
 
     /** True if it is one that was stored before. */
@@ -41,6 +46,11 @@ public record SharedSelection(List<One> each) {
 
     public boolean isEmpty() {
         return each.isEmpty();
+    }
+
+    /** The part that shards store. Clean sessions never reject a message, so a retry skips them. */
+    public SharedSelection inShards() {
+        return again(picks().stream().filter(SelectedMember.InShard.class::isInstance).toList());
     }
 
     /** What is stored. */

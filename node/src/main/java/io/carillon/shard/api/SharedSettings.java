@@ -1,5 +1,8 @@
 package io.carillon.shard.api;
 
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
+
 /**
  * When members of shared subscriptions are passed over.
  *
@@ -7,6 +10,9 @@ package io.carillon.shard.api;
  * @param offlineMillis until others get a member's backlog; 0 for never
  */
 public record SharedSettings(long backlogMax, long offlineMillis) {
+    public static final PublishOutcome NO_ROOM =
+            Reason.OVERLOADED.because("the member has no room for a handover");
+
     public static final SharedSettings OFF = new SharedSettings(0, 0);
 
     /** How long a member is skipped after its ACL denied a message. */

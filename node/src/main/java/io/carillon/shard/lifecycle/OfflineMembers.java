@@ -4,23 +4,17 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
-import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueExit;
-import io.carillon.shard.queue.Reassignment;
+import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /**
- * Gives the backlog of shared subscribers that stay offline to connected members, one page at a
- * time. A message is removed after the other member has stored it, which can duplicate it; so QoS 2
- * messages stay. Bounded by the sessions.
+ * Gives the backlog of shared subscribers that stay offline to their group's holding queue, one
+ * page at a time. QoS 2 messages stay. Bounded by the sessions.
  */
 final class OfflineMembers {
     private static final int PAGE_ENTRIES = 256;
@@ -33,9 +27,11 @@ final class OfflineMembers {
     /** With the position from which each queue is still to be read. */
     private final LinkedHashMap<Client, Long> members = new LinkedHashMap<>();
 
-    private int unanswered;
+    private final HoldingQueues holding;
+    private boolean committing;
 
-    OfflineMembers(ShardContext shard) {
+    OfflineMembers(ShardContext shard, HoldingQueues holding) {
+        this.holding = holding;
         this.shard = shard;
         this.timeoutMillis = shard.settings().features().shared().offlineMillis();
     }
@@ -54,7 +50,7 @@ final class OfflineMembers {
     /** Called about once a second. */
     void tick() {
         for (int left = Math.min(VISITS_MAX, members.size());
-                left > 0 && unanswered == 0 && shard.journal().takesMore();
+                left > 0 && !committing && shard.journal().takesMore();
                 left--) {
             var next = members.pollFirstEntry();
             Client client = next.getKey();
@@ -81,33 +77,27 @@ final class OfflineMembers {
         List<Queued> page =
                 shard.queues()
                         .readSome(session.row().session(), from, end, PAGE_ENTRIES, PAGE_BYTES);
-        long attachment = client.attachment;
-        Set<Long> stored = new HashSet<>();
+        ClientEffects effects = new ClientEffects(shard, client);
+        long next = page.isEmpty() ? end : page.getLast().seq() + 1;
         for (Queued queued : page) {
-            Consumer<PublishOutcome> answered =
-                    outcome -> {
-                        if (outcome.isSuccess()) {
-                            stored.add(queued.seq());
-                        }
-                        if (--unanswered == 0
-                                && !stored.isEmpty()
-                                && client.attachment == attachment
-                                && !session.ended()) {
-                            removeFromQueue(client, session, stored);
-                        }
-                    };
-            if (isMovable(session, queued) && Reassignment.start(shard, client, queued, answered)) {
-                unanswered++;
+            if (!isMovable(session, queued)) {
+                continue;
+            }
+            if (holding.reassign(
+                    queued, () -> session.outbox().remove(queued, QueueExit.MOVED, effects))) {
+                committing = true;
+            } else {
+                next = Math.min(next, queued.seq());
             }
         }
-        long pageEnd = page.isEmpty() ? end : page.getLast().seq() + 1;
-        members.put(
-                client,
-                page.stream()
-                        .filter(queued -> isMovable(session, queued))
-                        .mapToLong(Queued::seq)
-                        .findFirst()
-                        .orElse(pageEnd));
+        members.put(client, next);
+        if (committing) {
+            shard.onceStored(
+                    () -> {
+                        committing = false;
+                        tick();
+                    });
+        }
     }
 
     /**
@@ -117,24 +107,5 @@ final class OfflineMembers {
         return queued.qos() != QoS.EXACTLY_ONCE
                 && queued.sharedFilter() != null
                 && session.subscriptions().containsKey(queued.sharedFilter());
-    }
-
-    /** Reads them again, since a purge may have removed some. */
-    private void removeFromQueue(Client client, DurableSession session, Set<Long> positions) {
-        shard.journal().requireRoom();
-        ClientEffects effects = new ClientEffects(shard, client);
-        for (Queued queued :
-                shard.queues()
-                        .read(
-                                session.row().session(),
-                                Collections.min(positions),
-                                Collections.max(positions) + 1,
-                                Integer.MAX_VALUE,
-                                Long.MAX_VALUE)) {
-            if (positions.contains(queued.seq())) {
-                session.outbox().remove(queued, QueueExit.MOVED, effects);
-            }
-        }
-        shard.onceStored(this::tick);
     }
 }

@@ -1,144 +1,96 @@
 package io.carillon.shard.lifecycle;
 
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
 import io.carillon.session.QueueExit;
-import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.store.StateReader;
 import io.carillon.shard.will.StoredSelection;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
- * Clears what ended sessions leave behind, page by page: messages that others still refer to are
- * released, those of shared subscriptions go to other members. Until all is cleared the session's
- * row says that it is over, so that a restart goes on with it.
+ * Empties the queue of an ended session, page by page. Messages of shared subscriptions move to
+ * their group's holding queue. Meanwhile the session's row is marked as ended, so a restart
+ * continues.
  */
 final class SessionCleanup {
     private static final int PAGE_ENTRIES = 256;
     private static final long PAGE_BYTES = 1024 * 1024;
+    private static final long RETRY_MILLIS = 1_000;
 
     private final ShardContext shard;
+    private final HoldingQueues holding;
 
-    SessionCleanup(ShardContext shard) {
+    SessionCleanup(ShardContext shard, HoldingQueues holding) {
         this.shard = shard;
+        this.holding = holding;
     }
 
-    /** Begins to clear a session that nobody can reach any more. */
+    /** Begins to clear a session that no client can resume. */
     void clear(DurableSession session) {
-        clear(session, 0, false);
-    }
-
-    private void clear(DurableSession session, long fromSeq, boolean marked) {
         long number = session.row().session();
-        List<Queued> page =
-                shard.queues().read(number, fromSeq, Long.MAX_VALUE, PAGE_ENTRIES, PAGE_BYTES);
+        List<Queued> page = firstPage(number);
         if (page.isEmpty()) {
-            shard.journal().flush();
-            shard.journal().append(new StateReader(shard.number(), shard.store()).removal(number));
-            shard.queues().forget(number);
+            shard.removeSession(number);
             return;
         }
-        if (!marked) {
-            SessionRow over = session.row().withoutWill().withExpirySeconds(0);
-            SessionRow row = over.detached(shard.now(), session.outbox().sentSeq());
-            shard.journal().append(new SessionSaved(row, false));
-        }
-        List<Queued> shared = new ArrayList<>();
+        boolean isHolding = QueueKind.of(session.row()) == QueueKind.HANDOVER;
         for (Queued queued : page) {
-            if (session.outbox().mayGoToAnother(queued)) {
-                shared.add(queued);
-            } else {
-                shard.queues()
-                        .remove(
-                                number,
-                                queued.seq(),
-                                queued.released() ? QueueExit.DELIVERED : QueueExit.SESSION_ENDED);
+            // Earlier releases hand over straight from the ended session.
+            String group = queued.sharedFilter();
+            if (group != null && (isHolding || new StoredSelection(shard).has(number, queued))) {
+                holding.resume(session, group);
+                return;
             }
         }
-        long next = page.getLast().seq() + 1;
-        redispatch(session, shared, () -> clear(session, next, true));
+        SessionRow over = session.row().withoutWill().withExpirySeconds(0);
+        shard.journal()
+                .append(
+                        new SessionSaved(
+                                over.detached(shard.now(), session.outbox().sentSeq()), false));
+        clear(session, page);
     }
 
-    /** Gives messages to other members of their groups, and goes on once these have them. */
-    private void redispatch(DurableSession session, List<Queued> shared, Runnable then) {
-        AtomicInteger waiting = new AtomicInteger(1);
-        Runnable settled =
-                () -> {
-                    if (waiting.decrementAndGet() == 0) {
-                        shard.later(() -> goOn(session, shared, then));
-                    }
-                };
-        if (!shared.isEmpty()) {
-            shard.journal().flush(); // what was chosen before
-        }
-        for (Queued queued : shared) {
-            Message message = queued.message();
-            String filter = queued.sharedFilter();
-            if (message != null && filter != null) {
-                waiting.incrementAndGet();
-                Publication publication =
-                        new Publication(message, queued.qos(), queued.retain(), null);
-                TopicFilter from = TopicFilter.of(filter);
-                if (queued.qos() != QoS.EXACTLY_ONCE
-                        || !redispatch(session, queued, publication, from, settled)) {
-                    String clientId = session.row().clientId();
-                    shard.publisher()
-                            .get()
-                            .redispatch(publication, from, clientId, _ -> settled.run());
-                }
-            }
-        }
-        settled.run();
-    }
-
-    /**
-     * Gives a QoS 2 message to one other member, the same one if it comes to that again.
-     *
-     * @return false if none is known
-     */
-    private boolean redispatch(
-            DurableSession session,
-            Queued queued,
-            Publication publication,
-            TopicFilter filter,
-            Runnable settled) {
+    private void clear(DurableSession session, List<Queued> page) {
         long number = session.row().session();
-        SharedSelection selection = new StoredSelection(shard).of(number, queued.seq() + 1, filter);
-        if (selection.isEmpty()) {
-            return false;
+        Runnable next = () -> shard.whenWritable(() -> clear(session, firstPage(number)));
+        if (page.isEmpty()) {
+            shard.removeSession(number);
+            return;
         }
-        // No session and no will is called so.
-        PublishSequence sequence =
-                new PublishSequence(~number, queued.seq() + 1, selection.isAgain());
-        Runnable give =
-                () ->
-                        shard.publisher()
-                                .get()
-                                .give(publication.with(sequence), selection, _ -> settled.run());
-        shard.journal().whenDurable(give);
+        for (Queued queued : page) {
+            if (!remove(session, queued)) {
+                shard.schedule(RETRY_MILLIS, next);
+                return;
+            }
+        }
+        if (page.stream().anyMatch(session.outbox()::mayGoToAnother)) {
+            shard.onceStored(next);
+        } else {
+            shard.later(next);
+        }
+    }
+
+    /** False if it has to wait for room in the holding queue. */
+    private boolean remove(DurableSession session, Queued queued) {
+        Consumer<QueueExit> leave =
+                exit -> shard.queues().remove(session.row().session(), queued.seq(), exit);
+        String group = queued.sharedFilter();
+        if (group == null || !session.outbox().mayGoToAnother(queued)) {
+            leave.accept(queued.released() ? QueueExit.DELIVERED : QueueExit.SESSION_ENDED);
+        } else if (holding.isDissolved(group)) {
+            leave.accept(QueueExit.NO_GROUP_MEMBER);
+        } else {
+            return holding.move(queued, () -> leave.accept(QueueExit.MOVED));
+        }
         return true;
     }
 
-    private void goOn(DurableSession session, List<Queued> given, Runnable then) {
-        if (shard.journal().isOpen()) {
-            given.forEach(
-                    queued ->
-                            shard.queues()
-                                    .remove(
-                                            session.row().session(),
-                                            queued.seq(),
-                                            QueueExit.MOVED));
-            then.run();
-        }
+    private List<Queued> firstPage(long session) {
+        return shard.queues().readSome(session, 0, Long.MAX_VALUE, PAGE_ENTRIES, PAGE_BYTES);
     }
 }

@@ -10,6 +10,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.evict.EvictedSessions;
+import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
@@ -37,6 +38,7 @@ public final class Sessions implements EvictedSessions.Host {
     private final ShardContext shard;
     private final Wills wills;
     private final ReplacedWills replacedWills;
+    private final HoldingQueues holding;
     private final SessionCleanup cleanup;
     private final EvictedSessions evicted;
     private final SessionExpiry expiry;
@@ -50,8 +52,9 @@ public final class Sessions implements EvictedSessions.Host {
         this.shard = shard;
         this.wills = new Wills(shard);
         this.replacedWills = new ReplacedWills(shard, wills);
-        this.offlineMembers = new OfflineMembers(shard);
-        this.cleanup = new SessionCleanup(shard);
+        this.holding = new HoldingQueues(shard, () -> nextSession++);
+        this.offlineMembers = new OfflineMembers(shard, holding);
+        this.cleanup = new SessionCleanup(shard, holding);
         this.evicted = new EvictedSessions(shard, this);
         this.expiry = new SessionExpiry(shard, this, evicted);
     }
@@ -59,6 +62,10 @@ public final class Sessions implements EvictedSessions.Host {
     /** Durable sessions, their clients connected or not. */
     public long count() {
         return count + evicted.store().totals().sessions();
+    }
+
+    public HoldingQueues holding() {
+        return holding;
     }
 
     public EvictedSessions evicted() {

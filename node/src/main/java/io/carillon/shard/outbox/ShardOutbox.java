@@ -10,6 +10,8 @@ import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
@@ -17,7 +19,9 @@ import io.carillon.shard.store.Spaces;
 import io.carillon.shard.will.Wills;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +40,7 @@ public final class ShardOutbox {
 
     static final long BATCH_BYTES = 256 * 1024;
     private static final int BACKOFF_TICKS_MAX = 60;
+    private static final int WARNING_RETRIES = 60;
 
     private final ShardContext shard;
     private final FeatureKeys keys;
@@ -47,6 +52,7 @@ public final class ShardOutbox {
     private long durableEnd;
     private int unanswered;
     private int renumberings;
+    private int retries;
     private int backoffTicks;
     private int ticksToRetry;
 
@@ -123,6 +129,7 @@ public final class ShardOutbox {
         if (progress == null
                 || head == durableEnd
                 || unanswered > 0
+                || !shard.publisher().get().isInSync()
                 || !shard.journal().takesMore()) {
             return;
         }
@@ -131,7 +138,8 @@ public final class ShardOutbox {
             backoffTicks = 0;
             ticksToRetry = 0;
             batch.addAll(readBatch());
-            batch.forEach(this::publish);
+            retries = 0;
+            publish(List.copyOf(batch));
             progress.run();
         } else if (ticksToRetry == 0) {
             retry();
@@ -170,41 +178,74 @@ public final class ShardOutbox {
 
     private void retry() {
         List<Entry> failed = batch.stream().filter(entry -> !entry.isDone()).toList();
-        if (failed.stream().allMatch(entry -> entry.outcome.isRecorded(false))) {
+        if (retries++ % WARNING_RETRIES == 0) {
+            LOG.warn(
+                    "shard {}: delayed messages and presence events are waiting ({}); retrying. Free that queue or disk, or raise mqtt.queue.reserveBytes",
+                    shard.number(),
+                    failed.getFirst().outcome.cause());
+        }
+        if (failed.stream()
+                .allMatch(
+                        entry -> entry.outcome.isRecorded(shard.settings().recordsRejections()))) {
             ticksToRetry = 1;
-            failed.forEach(
-                    entry ->
-                            shard.publisher()
-                                    .get()
-                                    .retry(publication(entry, true), receipt(entry)));
+            for (Entry entry : failed) {
+                shard.publisher()
+                        .get()
+                        .retry(
+                                publication(entry, true),
+                                SharedSelection.again(entry.row.picks()),
+                                receipt(entry));
+            }
             return;
         }
         backoffTicks = Math.clamp(2L * backoffTicks, 1, BACKOFF_TICKS_MAX);
         ticksToRetry = backoffTicks;
-        LOG.warn(
-                "shard {}: a subscriber's shard did not store a message of the broker ({}); retrying. Check disk space and carillonctl cluster status",
-                shard.number(),
-                failed.getFirst().outcome);
-        // A receiver that has a later number would take the retry for a duplicate.
+        // Without a record of the rejection, a receiver would take the retry for a duplicate.
         long origin = origin(++renumberings);
-        batch.forEach(entry -> entry.row = entry.row.withOrigin(origin));
+        failed.forEach(entry -> save(entry, entry.row.withOrigin(origin)));
+        publish(failed);
+    }
+
+    /** The members of shared subscriptions are stored first, so the next leader uses the same. */
+    private void publish(List<Entry> entries) {
+        ShardRouter router = shard.publisher().get();
+        long before = shard.journal().newest();
+        Map<Entry, SharedSelection> selections = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            boolean isNew = entry.row.picks().isEmpty();
+            SharedSelection selection =
+                    isNew
+                            ? router.choose(entry.row.message().topic())
+                            : SharedSelection.again(entry.row.picks());
+            if (isNew && !selection.isEmpty()) {
+                save(entry, entry.row.withPicks(selection.picks()));
+            }
+            selections.put(entry, selection);
+        }
+        unanswered++;
+        Runnable route =
+                () -> {
+                    unanswered--;
+                    selections.forEach(
+                            (entry, selection) ->
+                                    router.publish(
+                                            publication(entry, entry.position < inheritedEnd),
+                                            selection,
+                                            receipt(entry)));
+                };
+        if (shard.journal().newest() == before) {
+            route.run();
+        } else {
+            shard.journal().whenDurable(route);
+        }
+    }
+
+    private void save(Entry entry, PendingMessage row) {
         shard.journal()
                 .append(
                         new ShardRecord.RowsChanged(
-                                batch.stream()
-                                        .map(
-                                                entry ->
-                                                        FeatureKeys.change(
-                                                                key(entry.position),
-                                                                entry.row.encode()))
-                                        .toList()));
-        batch.forEach(this::publish);
-    }
-
-    private void publish(Entry entry) {
-        shard.publisher()
-                .get()
-                .publish(publication(entry, entry.position < inheritedEnd), receipt(entry));
+                                List.of(FeatureKeys.change(key(entry.position), row.encode()))));
+        entry.row = row;
     }
 
     private Receipt receipt(Entry entry) {
@@ -227,7 +268,8 @@ public final class ShardOutbox {
                 author == null ? null : author.clientId(),
                 0,
                 new PublishSequence(row.origin(), entry.position + 1, repeat),
-                author == null ? null : author.principal());
+                author == null ? null : author.principal(),
+                Publication.Source.BROKER);
     }
 
     /** Differs per leadership, because a recovery can take positions back. */

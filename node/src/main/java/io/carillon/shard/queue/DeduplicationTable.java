@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeduplicationTable {
     /** Not a filter: the message becomes its topic's retained one. */
-    static final String RETAINED = "$retained";
+    public static final String RETAINED = "$retained";
 
     public static final long SESSION_KEPT_MILLIS = Duration.ofDays(7).toMillis();
     public static final long WILL_KEPT_MILLIS = Duration.ofHours(1).toMillis();
@@ -43,10 +43,13 @@ public final class DeduplicationTable {
     public static final int STEADY_TICKS = 600;
 
     private final ShardContext shard;
-    private final SinkRefusals sinkRefusals;
+    private final Rejections rejections;
     private final byte[] first;
     private byte[] from;
     private int ticks;
+
+    /** What {@link #isKnown} has just read: a retry on a standalone node must not lower it. */
+    private TakenNumbers lastRead = TakenNumbers.NONE;
 
     /**
      * What is here of the sources that were heard of last; in a cluster only. There everything is
@@ -58,7 +61,7 @@ public final class DeduplicationTable {
 
     public DeduplicationTable(ShardContext shard) {
         this.shard = shard;
-        this.sinkRefusals = new SinkRefusals(shard);
+        this.rejections = new Rejections(shard);
         this.first = Keys.shard(shard.number());
         this.from = first;
     }
@@ -69,13 +72,14 @@ public final class DeduplicationTable {
      *
      * @param via see {@link PublishSource}
      */
-    boolean isKnown(PublishSequence sequence, @Nullable String via) {
+    public boolean isKnown(PublishSequence sequence, @Nullable String via) {
         PublishSource source = new PublishSource(sequence.session(), via);
         boolean clustered = shard.settings().isClustered();
         if (!clustered && !sequence.repeat()) {
             return false;
         }
-        return (clustered ? taken(source) : stored(source)).has(sequence.number());
+        lastRead = clustered ? taken(source) : stored(source);
+        return lastRead.has(sequence.number());
     }
 
     private TakenNumbers taken(PublishSource source) {
@@ -98,9 +102,9 @@ public final class DeduplicationTable {
      * The message is taken: what is to be recorded with it. The messages of a session come in their
      * order, but those of a shared subscription: other members have some of them, and may leave.
      */
-    Received takes(PublishSequence sequence, @Nullable String via) {
+    public Received takes(PublishSequence sequence, @Nullable String via) {
         long number = sequence.number();
-        TakenNumbers taken = TakenNumbers.NONE.upTo(number);
+        TakenNumbers taken = (sequence.repeat() ? lastRead : TakenNumbers.NONE).upTo(number);
         if (shard.settings().isClustered()) {
             PublishSource source = new PublishSource(sequence.session(), via);
             TakenNumbers before = taken(source);
@@ -112,19 +116,16 @@ public final class DeduplicationTable {
     }
 
     /**
-     * True if a retained message must not replace what is there: it is here already, or it comes by
-     * way of a former connection of its publisher, and of the present one something was here
-     * already. What was not acknowledged to the former one the client has sent again, or forgotten.
-     * In a cluster only.
+     * True if a retained message must not replace what is there: it comes by way of a former
+     * connection of its publisher, and of the present one something was here already. What was not
+     * acknowledged to the former one the client has sent again, or forgotten. In a cluster only.
      */
     public boolean isLate(Publication publication) {
         if (!shard.settings().isClustered()) {
             return false;
         }
         PublishSequence sequence = publication.sequence();
-        if (sequence != null && isKnown(sequence, RETAINED)) {
-            return true;
-        }
+
         PublishSequence connection = connection(publication);
         return connection != null
                 && (sequence == null || sequence.session() < 0)
@@ -142,7 +143,8 @@ public final class DeduplicationTable {
 
     /** A retained message is taken: what is to be recorded with it. */
     public Heard retained(Publication publication) {
-        if (!shard.settings().isClustered()) {
+        boolean clustered = shard.settings().isClustered();
+        if (!clustered && publication.sequence() == null) {
             return Heard.NOTHING;
         }
         List<Received> received = new ArrayList<>(2);
@@ -150,7 +152,7 @@ public final class DeduplicationTable {
         if (sequence != null) {
             received.add(takes(sequence, RETAINED));
         }
-        PublishSequence connection = connection(publication);
+        PublishSequence connection = clustered ? connection(publication) : null;
         if (connection != null && !isKnown(connection, RETAINED)) {
             received.add(takes(connection, RETAINED));
         }
@@ -174,11 +176,11 @@ public final class DeduplicationTable {
     /** What was taken last was not stored: only what is stored is known. */
     public void forget() {
         sources.clear();
-        sinkRefusals.invalidate();
+        rejections.invalidate();
     }
 
-    SinkRefusals sinkRefusals() {
-        return sinkRefusals;
+    public Rejections rejections() {
+        return rejections;
     }
 
     private void learn(PublishSource source, TakenNumbers taken) {

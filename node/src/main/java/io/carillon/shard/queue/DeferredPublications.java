@@ -8,9 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Exactly-once messages and wills that can't be stored for now, as the disk has no room: they wait
- * in their order until it has. To refuse them would end their exchange, and what others got of it
- * would come to them again when it is repeated. Bounded in bytes; what is beyond is refused after
- * all. On the shard's loop.
+ * in their order until it has. Bounded in bytes. On the shard's loop.
  */
 public final class DeferredPublications {
     private static final long BYTES_MAX = 16L << 20;
@@ -34,13 +32,15 @@ public final class DeferredPublications {
         this.room = room;
     }
 
-    /** True if a message has to wait now, and may: {@link #add} is to be called. */
-    public boolean concerns(Publication publication) {
-        return publication.sequence() != null
-                && shard.journal().isOpen()
-                && (!waiting.isEmpty() || !room.getAsBoolean())
-                && waitingBytes + bytes(publication)
-                        <= Math.min(BYTES_MAX, shard.settings().memoryBytesMax());
+    /** True if a numbered message cannot be stored now. It must not overtake those that wait. */
+    public boolean isBlocked() {
+        run();
+        return shard.journal().isOpen() && (!waiting.isEmpty() || !room.getAsBoolean());
+    }
+
+    public boolean hasRoomFor(Publication publication) {
+        return waitingBytes + bytes(publication)
+                <= Math.min(BYTES_MAX, shard.settings().memoryBytesMax());
     }
 
     /** The task stores it, or fails as it does if nothing can be stored any more. */

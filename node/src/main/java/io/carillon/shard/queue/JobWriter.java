@@ -7,10 +7,8 @@ import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
-import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Queues messages for work queues. */
@@ -19,25 +17,18 @@ final class JobWriter {
 
     /** Stores the queue's copy of a message; null if the queue is full. */
     static @Nullable Queued offer(
-            ShardContext shard, DurableSubscriber queue, Publication publication) {
+            ShardContext shard, DurableSubscriber queue, Publication publication, boolean reserve) {
         Message job =
                 new Stamp(shard.now(), publication.publisherId(), null)
                         .onExpiring(publication.message());
         DurableSession session = queue.session();
-        if (session.outbox().isFullFor(job.bytes())) {
+        if (!reserve && session.outbox().isFullFor(job.bytes())) {
             return null;
         }
-        ClientEffects effects = new ClientEffects(shard, queue.client());
         Queued queued =
                 session.outbox()
-                        .offer(
-                                job,
-                                QoS.AT_LEAST_ONCE,
-                                false,
-                                Publish.NO_IDENTIFIERS,
-                                null,
-                                effects);
-        shard.queues().addCopy(session.row().session(), Objects.requireNonNull(queued));
+                        .append(job, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null);
+        shard.queues().addCopy(session.row().session(), queued);
         if (queue.dispatcher != null) {
             queue.dispatcher.queued(queued);
         }

@@ -95,7 +95,10 @@ final class PendingCommits {
         shard.journal()
                 .whenDurable(
                         () -> done(receipt, outcome),
-                        () -> done(receipt, shard.journal().failure()));
+                        () -> {
+                            deduplication.forget();
+                            done(receipt, shard.journal().failure());
+                        });
     }
 
     static void done(@Nullable Receipt receipt, PublishOutcome outcome) {

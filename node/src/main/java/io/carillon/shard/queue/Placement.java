@@ -2,6 +2,7 @@ package io.carillon.shard.queue;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -9,12 +10,12 @@ import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
-import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.queue.PendingCommits.Placed;
 import io.carillon.shard.state.Client;
@@ -31,23 +32,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds a publication to each receiver's queue, or applies that queue's policy when it is full. */
 final class Placement {
+    private static final int NAME_LENGTH_MAX = 256;
+
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final PendingCommits commits;
-    private final SinkRefusals sinkRefusals;
+    private final Rejections rejections;
     private final EvictedSessions evicted;
 
     Placement(
             ShardContext shard,
             SendScheduler scheduler,
             PendingCommits commits,
-            SinkRefusals sinkRefusals,
+            Rejections rejections,
             EvictedSessions evicted) {
         this.shard = shard;
         this.scheduler = scheduler;
         this.commits = commits;
-        this.sinkRefusals = sinkRefusals;
+        this.rejections = rejections;
         this.evicted = evicted;
+    }
+
+    /** Whether the queue can answer a publisher with a rejection when it is full. */
+    static boolean canReject(DurableSubscriber queue) {
+        return switch (queue.kind()) {
+            case WORK_QUEUE -> true;
+            case SINK -> queue.sink() != null;
+            case CLIENT, BRIDGE, DEAD_LETTERS, HANDOVER -> false;
+        };
     }
 
     Placing begin(Publication publication, int receivers, @Nullable Receipt receipt) {
@@ -69,6 +81,7 @@ final class Placement {
         private @Nullable Receipt receipt;
         private PublishOutcome outcome = STORED;
         private boolean broadcast;
+        private boolean dropped;
 
         /**
          * Null unless it is a broadcast to loaded sessions; else those that are receiving retained
@@ -82,11 +95,19 @@ final class Placement {
             this.receipt = receipt;
         }
 
-        /** True if it was queued, or a sink's refusal of it is stored. */
+        /** True if it was queued, or its rejection is stored. */
         boolean needsRecord() {
             return broadcast
                     || !placed.isEmpty()
-                    || (outcome.isRecorded(false) && publication.sequence() != null);
+                    || (!outcome.isSuccess() && publication.sequence() != null);
+        }
+
+        boolean hasDropped() {
+            return dropped;
+        }
+
+        void include(PublishOutcome part) {
+            outcome = outcome.worst(part);
         }
 
         /** Leaves a receiver to the fan-out. */
@@ -130,64 +151,102 @@ final class Placement {
         }
 
         void add(Target target, DurableSubscriber subscriber) {
-            SinkQueue sink = subscriber.sink();
-            if (WorkQueueSpec.owns(subscriber.session().row())) {
-                addJob(subscriber);
-            } else if (sink == null) {
-                boolean fits = place(publication, target, subscriber, placed);
-                outcome = fits ? outcome : outcome.worst(new Dropped("a queue is full"));
+            if (canReject(subscriber)) {
+                addToInternal(subscriber);
+            } else if (!place(publication, target, subscriber, placed)) {
+                droppedBy(subscriber);
+            }
+        }
+
+        void addToInternal(DurableSubscriber queue) {
+            SinkQueue sink = queue.sink();
+            if (sink == null) {
+                addJob(queue);
             } else if (sink.session.takes(
                     publication.message().topic(), publication.publisherId())) {
-                add(sink, subscriber);
+                addToSink(sink, queue);
+            }
+        }
+
+        /** A work queue that is no longer declared must not stop publishers. */
+        private void addJob(DurableSubscriber queue) {
+            boolean declared =
+                    queue.dispatcher != null
+                            || !shard.settings().features().workQueues().isComplete();
+            if (!isPlaced(
+                    queue,
+                    JobWriter.offer(shard, queue, publication, declared && mayUseReserve(queue)))) {
+                if (declared) {
+                    rejectedBy(queue, Reason.WORK_QUEUE_FULL);
+                } else {
+                    droppedBy(queue);
+                }
+            }
+        }
+
+        private void addToSink(SinkQueue sink, DurableSubscriber queue) {
+            boolean crowded = queue.session().outbox().isCrowded();
+            boolean reserve = mayUseReserve(queue) && SinkWriter.holdsBack(shard, sink);
+            sink.refusing &= crowded;
+            Queued queued =
+                    sink.refusing && !reserve
+                            ? null
+                            : SinkWriter.offer(shard, queue.client(), publication, reserve);
+            if (isPlaced(queue, queued)) {
+                seen(publication, queue.client());
+                if (crowded && !reserve && receipt != null && SinkWriter.holdsBack(shard, sink)) {
+                    receipt = SinkWriter.delayed(shard, sink, receipt);
+                }
+            } else if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
+                sink.refusing = true;
+                sink.refused++;
+                rejectedBy(queue, Reason.SINK_FULL);
+            } else {
+                sink.dropped++;
             }
         }
 
         /**
-         * A full work queue is an error, because MQTT 3.x would acknowledge an exceeded quota. One
-         * that is no longer declared must not stop publishers.
+         * The broker's own messages wait at the tail of a full queue, where they delay no others.
          */
-        private void addJob(DurableSubscriber queue) {
-            Queued queued = JobWriter.offer(shard, queue, publication);
+        private boolean mayUseReserve(DurableSubscriber queue) {
+            Outbox outbox = queue.session().outbox();
+            return publication.source() == Publication.Source.BROKER
+                    && outbox.size().bytes() - outbox.limits().bytesMax()
+                            < shard.settings().features().reserveBytes();
+        }
+
+        private boolean isPlaced(DurableSubscriber queue, @Nullable Queued queued) {
             if (queued == null) {
                 shard.metrics().queueFull.increment();
                 drop(queue.client(), publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
-                if (queue.dispatcher != null
-                        || !shard.settings().features().workQueues().isComplete()) {
-                    outcome = Reason.WORK_QUEUE_FULL.because("a work queue is full");
-                } else if (outcome.isSuccess()) {
-                    outcome = new Dropped("a work queue is full");
-                }
-            } else {
-                placed.add(new Placed(queue.client(), queue.session(), queued.seq()));
+                return false;
+            }
+            placed.add(new Placed(queue.client(), queue.session(), queued.seq()));
+            return true;
+        }
+
+        private void droppedBy(DurableSubscriber queue) {
+            if (!dropped) {
+                dropped = true;
+                include(new Dropped(isFull(queue)));
             }
         }
 
-        void add(SinkQueue sink, DurableSubscriber subscriber) {
-            Client client = subscriber.client();
-            boolean crowded = subscriber.session().outbox().isCrowded();
-            sink.refusing &= crowded;
-            Queued queued = sink.refusing ? null : SinkWriter.offer(shard, client, publication);
-            if (queued != null) {
-                placed.add(new Placed(client, subscriber.session(), queued.seq()));
-                seen(publication, client);
-                if (crowded && receipt != null && SinkWriter.holdsBack(shard, sink)) {
-                    receipt = SinkWriter.delayed(shard, sink, receipt);
-                }
-                return;
+        private void rejectedBy(DurableSubscriber queue, Reason reason) {
+            include(reason.because(isFull(queue)));
+            PublishSequence sequence = publication.sequence();
+            if (sequence != null) {
+                rejections.set(sequence, Rejections.of(queue), true);
             }
-            shard.metrics().queueFull.increment();
-            drop(client, publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
-            if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
-                sink.refusing = true;
-                sink.refused++;
-                outcome = outcome.worst(Reason.SINK_FULL.because("the queue of a sink is full"));
-                PublishSequence sequence = publication.sequence();
-                if (sequence != null) {
-                    sinkRefusals.set(sequence, sink.session, true);
-                }
-            } else {
-                sink.dropped++;
-            }
+        }
+
+        /** A client ID can be as long as a whole Reason String. */
+        private static String isFull(DurableSubscriber queue) {
+            return (queue.clientId().length() > NAME_LENGTH_MAX
+                            ? "the queue of a client"
+                            : queue.describe())
+                    + " is full";
         }
     }
 
@@ -231,15 +290,13 @@ final class Placement {
             }
         }
         TopicFilter shared = target.sharedFilter();
+        String group = shared == null ? null : shared.text();
+        Message message = publication.message();
         Queued queued =
-                session.outbox()
-                        .offer(
-                                publication.message(),
-                                qos,
-                                retain,
-                                target.identifiers(),
-                                shared == null ? null : shared.text(),
-                                effects);
+                publication.source() == Publication.Source.HANDOVER
+                        ? session.outbox().append(message, qos, retain, target.identifiers(), group)
+                        : session.outbox()
+                                .offer(message, qos, retain, target.identifiers(), group, effects);
         if (queued == null) {
             shard.metrics().queueFull.increment();
             drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);

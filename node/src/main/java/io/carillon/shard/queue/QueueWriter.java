@@ -1,19 +1,20 @@
 package io.carillon.shard.queue;
 
-import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static io.carillon.shard.queue.PendingCommits.done;
 
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.state.SinkQueue;
 import io.carillon.topic.Match;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Puts publications into the queues of durable sessions: one record for all of a turn. */
@@ -30,7 +30,7 @@ public final class QueueWriter {
     private final PendingCommits commits;
     private final Placement placement;
     private final DeduplicationTable deduplication;
-    private final SinkRefusals sinkRefusals;
+    private final Rejections rejections;
     private final EvictedSessions evicted;
 
     public QueueWriter(
@@ -42,43 +42,38 @@ public final class QueueWriter {
         this.shard = shard;
         this.commits = new PendingCommits(shard, scheduler, deduplication);
         this.placement =
-                new Placement(shard, scheduler, commits, deduplication.sinkRefusals(), evicted);
+                new Placement(shard, scheduler, commits, deduplication.rejections(), evicted);
         this.deduplication = deduplication;
-        this.sinkRefusals = deduplication.sinkRefusals();
+        this.rejections = deduplication.rejections();
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
     }
 
     /** Queues the publication for those targets and tells the receipt once that is durable. */
     public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
-        if (areOfFormerLeadership(targets)) {
-            done(receipt, NOT_LEADER); // may be this one, after another match
-            return;
-        }
-        Target member = sharedMember(targets);
-        PublishSequence sequence = publication.sequence();
-        sinkRefusals.prepare();
-        if (sequence != null && deduplication.isKnown(sequence, sharedFilter(member))) {
-            repeat(publication, sequence, targets, receipt);
-            return;
-        }
-        if (member != null && isGone(member)) {
-            TopicFilter filter = Objects.requireNonNull(member.sharedFilter());
-            redispatch(publication, filter, member.subscriber().clientId(), receipt);
-            return;
-        }
         if (!hasRoom()) {
-            shard.metrics().refused.increment();
-            placement.refused(publication, targets);
-            done(receipt, rejection());
+            refuse(publication, targets, receipt);
             return;
         }
-        if (evicted.areAmong(targets)) {
+        if (publication.source() == Publication.Source.HANDOVER
+                && !acceptsHandover(sharedMember(targets), publication)) {
+            done(receipt, SharedSettings.NO_ROOM);
+        } else if (evicted.areAmong(targets)) {
             Set<String> broadcast = evicted.loadSubscribers(publication);
             Match loaded = shard.trie().matchLoaded(publication.message().topic());
             write(publication, loaded.targets(shard.deliveryLoop()), broadcast, receipt);
         } else {
             write(publication, targets, Set.of(), receipt);
         }
+    }
+
+    /** Half of the queue stays free for new messages. An empty one takes a message of any size. */
+    private static boolean acceptsHandover(@Nullable Target member, Publication publication) {
+        Outbox outbox =
+                ((DurableSubscriber) Objects.requireNonNull(member).subscriber())
+                        .session()
+                        .outbox();
+        return outbox.hasRoom()
+                && (outbox.messages() == 0 || !outbox.isFullFor(publication.message().bytes()));
     }
 
     /** Writes the entries, and a broadcast for the evicted sessions with these filters, if any. */
@@ -108,15 +103,22 @@ public final class QueueWriter {
         }
         placing.broadcast(broadcast);
         if (sequence != null && placing.needsRecord()) {
-            shard.queues().add(deduplication.takes(sequence, sharedFilter(sharedMember(targets))));
+            String via = sharedFilter(sharedMember(targets));
+            shard.queues().add(deduplication.takes(sequence, via));
+            if (placing.hasDropped()) {
+                rejections.set(sequence, Rejections.dropped(via), true);
+            }
         }
         placing.finish();
     }
 
-    /** The shard has seen this publication: only sinks that refused it get it now. */
-    private void repeat(
+    /**
+     * The shard has seen this publication: only sinks and work queues that rejected it get it now.
+     */
+    public void repeat(
             Publication publication,
             PublishSequence sequence,
+            @Nullable String via,
             Targets targets,
             @Nullable Receipt receipt) {
         List<DurableSubscriber> lacking = new ArrayList<>(0);
@@ -127,59 +129,45 @@ public final class QueueWriter {
                         lacking.add(subscriber);
                     }
                 });
+        PublishOutcome before =
+                rejections.contains(sequence, Rejections.dropped(via))
+                        ? new Dropped("a full queue dropped its first transmission")
+                        : STORED;
         if (lacking.isEmpty()) {
             shard.metrics().duplicates.increment();
-            commits.tell(receipt, STORED);
+            commits.tell(receipt, before);
             return;
         }
         if (!hasRoom()) {
-            shard.metrics().refused.increment();
-            done(receipt, rejection());
+            refuse(publication, Targets.NONE, receipt);
             return;
         }
         shard.queues().begin(publication.message(), false, false);
         Placement.Placing placing = placement.begin(publication, lacking.size(), receipt);
+        placing.include(before);
         for (DurableSubscriber subscriber : lacking) {
-            SinkQueue sink = Objects.requireNonNull(subscriber.sink());
-            sinkRefusals.set(sequence, sink.session, false);
-            placing.add(sink, subscriber);
+            rejections.set(sequence, Rejections.of(subscriber), false);
+            placing.addToInternal(subscriber);
         }
         placing.finish();
     }
 
     private boolean hasRefused(DurableSubscriber subscriber, PublishSequence sequence) {
-        SinkQueue sink = subscriber.sink();
-        return sink != null
+        return Placement.canReject(subscriber)
                 && !subscriber.session().ended()
-                && sinkRefusals.contains(sequence, sink.session);
+                && rejections.contains(sequence, Rejections.of(subscriber));
     }
 
-    /** True if it is here by that way, or was and its receiver has it: then the receipt is told. */
-    public boolean isKnown(
-            Publication publication, @Nullable String sharedFilter, @Nullable Receipt receipt) {
-        PublishSequence sequence = publication.sequence();
-        if (sequence == null || !deduplication.isKnown(sequence, sharedFilter)) {
-            return false;
+    /**
+     * Reports a success once all is durable, and a rejection at once, before a later message is
+     * stored.
+     */
+    public void respond(@Nullable Receipt receipt, PublishOutcome outcome) {
+        if (outcome.isSuccess()) {
+            commits.tell(receipt, outcome);
+        } else {
+            done(receipt, outcome);
         }
-        shard.metrics().duplicates.increment();
-        commits.tell(receipt, STORED);
-        return true;
-    }
-
-    /** Stores a publication outside the queues, with the same deduplication and backpressure. */
-    public void storeWith(
-            Function<Publication, PublishOutcome> store,
-            Publication publication,
-            @Nullable Receipt receipt) {
-        if (isKnown(publication, null, receipt)) {
-            return;
-        }
-        if (!hasRoom()) {
-            shard.metrics().refused.increment();
-            done(receipt, rejection());
-            return;
-        }
-        commits.tell(receipt, store.apply(publication));
     }
 
     /** True unless the disk is nearly full, or too much waits for it. */
@@ -194,13 +182,20 @@ public final class QueueWriter {
                 : Objects.requireNonNullElse(rejection().cause(), shard.journal().refusal());
     }
 
+    /** Rejects a message for which there is no room. */
+    public void refuse(Publication publication, Targets targets, @Nullable Receipt receipt) {
+        shard.metrics().refused.increment();
+        placement.refused(publication, targets);
+        done(receipt, rejection());
+    }
+
     private PublishOutcome rejection() {
         PublishOutcome disk = shard.diskSpace().rejection(shard.number());
         return disk == null || !shard.journal().isOpen() ? shard.journal().failure() : disk;
     }
 
     /** The one target of a message that came by a shared subscription, or null. */
-    private static @Nullable Target sharedMember(Targets targets) {
+    public static @Nullable Target sharedMember(Targets targets) {
         if (targets.size() == 1) {
             for (Target[] chunk : targets.chunks()) {
                 for (Target target : chunk) {
@@ -212,7 +207,7 @@ public final class QueueWriter {
     }
 
     /** True if these were found before this node led the shard anew: all of them, then. */
-    private static boolean areOfFormerLeadership(Targets targets) {
+    public static boolean areOfFormerLeadership(Targets targets) {
         for (Target[] chunk : targets.chunks()) {
             for (Target target : chunk) {
                 if (target.subscriber() instanceof DurableSubscriber subscriber) {
@@ -223,59 +218,8 @@ public final class QueueWriter {
         return false;
     }
 
-    private static @Nullable String sharedFilter(@Nullable Target member) {
+    public static @Nullable String sharedFilter(@Nullable Target member) {
         TopicFilter filter = member == null ? null : member.sharedFilter();
         return filter == null ? null : filter.text();
-    }
-
-    private static boolean isGone(Target member) {
-        return member.subscriber() instanceof DurableSubscriber subscriber
-                && (subscriber.session().ended() || subscriber.isEvicted());
-    }
-
-    /**
-     * Nobody here is a member any more: another one gets it. It is known here once that one has it,
-     * since it may come again when a member is back.
-     */
-    public void redispatch(
-            Publication publication,
-            TopicFilter sharedFilter,
-            String leavingClientId,
-            @Nullable Receipt receipt) {
-        Receipt handedOn =
-                new Receipt() {
-                    @Override
-                    public void done(PublishOutcome outcome) {
-                        shard.loop()
-                                .execute(
-                                        () ->
-                                                handedOn(
-                                                        publication,
-                                                        sharedFilter,
-                                                        outcome,
-                                                        receipt));
-                    }
-
-                    @Override
-                    public boolean isCurrent() {
-                        return receipt == null || receipt.isCurrent();
-                    }
-                };
-        shard.publisher().get().redispatch(publication, sharedFilter, leavingClientId, handedOn);
-    }
-
-    private void handedOn(
-            Publication publication,
-            TopicFilter sharedFilter,
-            PublishOutcome outcome,
-            @Nullable Receipt receipt) {
-        PublishSequence sequence = publication.sequence();
-        if (sequence == null || !outcome.isSuccess() || !shard.journal().isOpen()) {
-            done(receipt, outcome);
-            return;
-        }
-        shard.queues().add(deduplication.takes(sequence, sharedFilter.text()));
-        Runnable told = () -> done(receipt, outcome);
-        shard.journal().whenDurable(told, told);
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.shard.queue;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Principal;
 import io.carillon.record.Queued;
@@ -10,7 +11,6 @@ import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.Client;
-import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +24,11 @@ final class SinkWriter {
 
     /** Stores the sink's copy of a message; null if the queue is full. */
     static @Nullable Queued offer(ShardContext shard, Client client, Publication publication) {
+        return offer(shard, client, publication, false);
+    }
+
+    static @Nullable Queued offer(
+            ShardContext shard, Client client, Publication publication, boolean reserve) {
         DurableSession session = client.requireSubscriber().session();
         Principal principal = publication.principal();
         Stamp stamp =
@@ -31,18 +36,19 @@ final class SinkWriter {
                         shard.now(),
                         publication.publisherId(),
                         principal == null ? null : principal.userName());
+        Message copy = stamp.on(publication.message());
+        if (!reserve && session.outbox().isFullFor(copy.bytes())) {
+            return null;
+        }
         Queued queued =
                 session.outbox()
-                        .offer(
-                                stamp.on(publication.message()),
+                        .append(
+                                copy,
                                 publication.qos(),
                                 publication.retain(),
                                 Publish.NO_IDENTIFIERS,
-                                null,
-                                new ClientEffects(shard, client));
-        if (queued != null) {
-            shard.queues().addCopy(session.row().session(), queued);
-        }
+                                null);
+        shard.queues().addCopy(session.row().session(), queued);
         return queued;
     }
 

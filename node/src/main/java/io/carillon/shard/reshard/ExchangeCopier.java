@@ -6,6 +6,7 @@ import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.TakenNumbers;
+import io.carillon.shard.queue.Rejections;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
@@ -51,7 +52,15 @@ final class ExchangeCopier {
 
     void copyInbound(byte[] newKey, byte[] value) {
         if (newKey.length == REFUSAL_KEY_BYTES) {
-            target.batch().put(Spaces.INBOUND, newKey, RefusalRow.decode(value).encode());
+            RefusalRow old = RefusalRow.decode(value);
+            RefusalRow row =
+                    new RefusalRow(
+                            old.number(),
+                            old.fingerprint(),
+                            old.receivedMillis(),
+                            old.lacking(),
+                            old.picks().stream().map(this::relocate).toList());
+            target.batch().put(Spaces.INBOUND, newKey, row.encode());
         } else if (Keys.packetIdOf(newKey) == 0) {
             raiseLastNumber(Keys.numberOf(newKey), Rows.decodeNumber(value));
         } else {
@@ -90,7 +99,13 @@ final class ExchangeCopier {
             target.put(
                     Spaces.ORIGINS,
                     newKey,
-                    other == null ? value : Rows.encode(union(row, Rows.decodeOrigin(other))));
+                    other == null
+                            ? value
+                            : Rows.encode(
+                                    union(
+                                            row,
+                                            Rows.decodeOrigin(other),
+                                            Rejections.owns(Keys.originViaOf(key)))));
         }
     }
 
@@ -100,14 +115,19 @@ final class ExchangeCopier {
                 Spaces.INBOUND, key, Math.max(number, target.getNumber(Spaces.INBOUND, key)));
     }
 
-    private static DeduplicationRow union(DeduplicationRow one, DeduplicationRow other) {
+    private static DeduplicationRow union(
+            DeduplicationRow one, DeduplicationRow other, boolean rejections) {
         if (one.taken().newest() < other.taken().newest()) {
-            return union(other, one);
+            return union(other, one, rejections);
         }
         TakenNumbers taken = one.taken();
         for (int behind = 1; behind <= Long.SIZE; behind++) {
             long number = taken.newest() - behind;
-            taken = other.taken().has(number) ? taken.with(number) : taken;
+            if (!rejections) {
+                taken = other.taken().has(number) ? taken.with(number) : taken;
+            } else if (other.taken().newest() == taken.newest() && !other.taken().has(number)) {
+                taken = taken.without(number);
+            }
         }
         return new DeduplicationRow(taken, Math.max(one.atMillis(), other.atMillis()));
     }

@@ -102,10 +102,13 @@ public final class RetainedStore {
                     .set(new RetainedRow(message, publication.qos(), publication.author()));
             gather(heard);
         }
-        PublishOutcome answer = outcome;
+        if (!outcome.isSuccess()) {
+            done(receipt, outcome);
+            return;
+        }
         shard.journal()
                 .whenDurable(
-                        () -> done(receipt, answer),
+                        () -> done(receipt, STORED),
                         () -> {
                             deduplication.forget();
                             isAhead = true;

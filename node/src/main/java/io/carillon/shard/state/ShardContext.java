@@ -19,6 +19,7 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StateReader;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
@@ -66,6 +67,8 @@ public record ShardContext(
 
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
+    private static final long RETRY_MILLIS = 100;
+
     public long now() {
         return clock.millis();
     }
@@ -100,6 +103,25 @@ public record ShardContext(
     public void onceStored(Runnable task) {
         Runnable next = () -> later(task);
         journal.whenDurable(next, next);
+    }
+
+    /**
+     * Runs a repeatable step now, or once the log takes records again, while this leadership lasts.
+     */
+    public void whenWritable(Runnable step) {
+        try {
+            journal.requireRoom();
+            step.run();
+        } catch (ShardStopped e) {
+            schedule(RETRY_MILLIS, () -> whenWritable(step));
+        }
+    }
+
+    /** Deletes the rows of an ended session whose queue is empty. */
+    public void removeSession(long session) {
+        journal.flush();
+        journal.append(new StateReader(number, store).removal(session));
+        queues.forget(session);
     }
 
     /**

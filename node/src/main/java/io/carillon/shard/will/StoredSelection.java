@@ -1,10 +1,12 @@
 package io.carillon.shard.will;
 
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.InboundRow;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.Queued;
 import io.carillon.record.Rows;
-import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.InboundReceived;
 import io.carillon.shard.api.SharedSelection;
@@ -12,12 +14,12 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import java.util.List;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the member that gets a QoS 2 message left by an ended session: its will, or what others
- * are to get of its queue. Stored among what it received, which it does no more, and goes with it.
- * What was stored before has to be readable. On the shard's loop.
+ * Stores the member that gets what an ended session leaves: its will, or a QoS 2 entry of its
+ * queue. Stored among what it received, which it does no more, and goes with it. What was stored
+ * before has to be readable. On the shard's loop.
  */
 public record StoredSelection(ShardContext shard) {
     private static final int KEYS = 65_536;
@@ -25,6 +27,12 @@ public record StoredSelection(ShardContext shard) {
 
     /** Tells these numbers from those of messages that the session received. */
     private static final long LEFT = 1L << 62;
+
+    /** With {@link #LEFT}: the lower bits are the source of an attempt, not the entry's number. */
+    private static final long ATTEMPT = 1L << 61;
+
+    /** A member, and at QoS 2 the number under which it gets the entry. */
+    public record Choice(SharedSelection selection, @Nullable PublishSequence sequence) {}
 
     /** Deletes the row of a will, and the selection that it may have. */
     static ShardRecord willRemoved(long session) {
@@ -34,35 +42,56 @@ public record StoredSelection(ShardContext shard) {
     }
 
     SharedSelection ofWill(long session, Topic topic) {
-        return of(session, WILL, () -> shard.publisher().get().choose(topic));
+        InboundRow before = stored(session, WILL);
+        return before != null
+                ? SharedSelection.again(before.picks())
+                : store(session, WILL, LEFT | WILL, shard.publisher().get().choose(topic));
     }
 
-    /** For a message to a shared subscription. */
-    public SharedSelection of(long session, long number, TopicFilter sharedFilter) {
-        return of(session, number, () -> shard.publisher().get().choose(sharedFilter));
-    }
-
-    /** What was chosen before, or is now: then a record of it is appended. */
-    private SharedSelection of(long session, long number, Supplier<SharedSelection> chooses) {
-        List<SelectedMember> before = stored(session, number);
-        if (!before.isEmpty()) {
-            return SharedSelection.again(before);
+    /**
+     * The earlier choice if its outcome is unknown, or else a new one.
+     *
+     * @param source differs for each attempt
+     */
+    public Choice ofEntry(long session, Queued queued, TopicFilter group, long source) {
+        if (queued.qos() != QoS.EXACTLY_ONCE) {
+            return new Choice(shard.publisher().get().choose(group), null);
         }
-        SharedSelection selection = chooses.get();
+        long number = queued.seq() + 1;
+        InboundRow before = stored(session, number);
+        long mark = before != null ? before.number() : LEFT | ATTEMPT | source & Long.MAX_VALUE;
+        return new Choice(
+                before != null
+                        ? SharedSelection.again(before.picks())
+                        : store(session, number, mark, shard.publisher().get().choose(group)),
+                new PublishSequence(
+                        (mark & ATTEMPT) == 0 ? ~session : ~mark, number, before != null));
+    }
+
+    public boolean has(long session, Queued queued) {
+        return queued.qos() == QoS.EXACTLY_ONCE && stored(session, queued.seq() + 1) != null;
+    }
+
+    public void forget(long session, Queued queued) {
+        shard.journal().append(new ShardRecord.InboundCompleted(session, key(queued.seq() + 1)));
+    }
+
+    private SharedSelection store(long session, long number, long mark, SharedSelection selection) {
         if (!selection.isEmpty()) {
-            InboundRow row = new InboundRow(LEFT | number, selection.picks());
-            shard.journal().append(new InboundReceived(session, key(number), row));
+            shard.journal()
+                    .append(
+                            new InboundReceived(
+                                    session, key(number), new InboundRow(mark, selection.picks())));
         }
         return selection;
     }
 
-    private List<SelectedMember> stored(long session, long number) {
+    private @Nullable InboundRow stored(long session, long number) {
         byte[] value = shard.store().get(Spaces.INBOUND, Keys.packetId(session, key(number)));
-        if (value == null) {
-            return List.of();
-        }
-        InboundRow row = Rows.decodeInbound(value);
-        return row.number() == (LEFT | number) ? row.picks() : List.of();
+        InboundRow row = value == null ? null : Rows.decodeInbound(value);
+        return row != null && (row.number() == (LEFT | number) || (row.number() & ATTEMPT) != 0)
+                ? row
+                : null;
     }
 
     /** Not 0, which is taken. */

@@ -7,8 +7,12 @@ import io.carillon.record.PublishSequence;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +26,13 @@ import org.slf4j.LoggerFactory;
 public final class Wills {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
+    private static final int WAITING_MAX = 65_536;
+    private static final int RETRIES_MAX = 64;
+
+    /** A will that could not be stored everywhere. Its message is only in the store. */
+    private record Waiting(SessionRow row, SharedSelection selection, boolean routed) {}
+
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final ShardContext shard;
     private final EndedConnections endedConnections = new EndedConnections();
     private long ticks;
@@ -44,6 +55,12 @@ public final class Wills {
             return;
         }
         due(row);
+        ShardRouter router = shard.publisher().get();
+        if (router.obstacle(will.message().topic(), will.retain()) != null
+                || will.qos() == QoS.EXACTLY_ONCE && !router.isInSync()) {
+            postpone(row, SharedSelection.NONE, false);
+            return;
+        }
         SharedSelection selection = selection(row, will);
         if (shard.settings().isClustered()) {
             // Or another leader knows better.
@@ -56,10 +73,9 @@ public final class Wills {
         route(row, will, selection);
     }
 
-    /** Who gets it of shared subscriptions: at QoS 2 nobody else, though it is published again. */
+    /** The members of shared subscriptions that get it, however often it is published. */
     private SharedSelection selection(SessionRow row, Will will) {
-        boolean isOnce = will.qos() == QoS.EXACTLY_ONCE;
-        if (!isOnce || !shard.journal().isOpen() || !shard.trie().hasGroups()) {
+        if (!will.qos().acknowledged() || !shard.journal().isOpen() || !shard.trie().hasGroups()) {
             return SharedSelection.NONE;
         }
         shard.journal().flush();
@@ -77,18 +93,74 @@ public final class Wills {
         }
         shard.metrics().wills.increment();
         // [MQTT-3.1.2-14] [MQTT-3.1.2-15] [MQTT3-3.1.2-16] [MQTT3-3.1.2-17]
-        Publication publication =
-                new Publication(
-                        will.messageAt(shard.now()),
-                        will.qos(),
-                        will.retain(),
-                        row.clientId(),
-                        0,
-                        sequence(row),
-                        shard.settings().needsPrincipal(will.message().topic(), will.retain())
-                                ? row.principal()
-                                : null);
-        shard.publisher().get().publish(publication, selection, shard.receipt(_ -> forget(row)));
+        shard.publisher()
+                .get()
+                .publish(publication(row, will, false), selection, receipt(row, selection));
+    }
+
+    private Publication publication(SessionRow row, Will will, boolean retry) {
+        return new Publication(
+                will.messageAt(shard.now()),
+                will.qos(),
+                will.retain(),
+                row.clientId(),
+                0,
+                sequence(row, retry),
+                shard.settings().needsPrincipal(will.message().topic(), will.retain())
+                        ? row.principal()
+                        : null,
+                Publication.Source.BROKER);
+    }
+
+    private Receipt receipt(SessionRow row, SharedSelection selection) {
+        return shard.receipt(
+                outcome -> {
+                    if (outcome.needsRetry()) {
+                        postpone(row, selection, true);
+                    } else {
+                        forget(row);
+                        retry(1);
+                    }
+                });
+    }
+
+    private void postpone(SessionRow row, SharedSelection selection, boolean routed) {
+        if (waiting.size() < WAITING_MAX) {
+            waiting.add(new Waiting(row.leavingWill(), selection, routed));
+            return;
+        }
+        LOG.warn(
+                "dropping the will of client {}: {} wills of shard {} are waiting; check for a full disk, sink or work queue",
+                row.clientId(),
+                WAITING_MAX,
+                shard.number());
+        shard.metrics().queueFull.increment();
+        forget(row);
+    }
+
+    private void retry(int count) {
+        ShardRouter router = shard.publisher().get();
+        long bytes = 0;
+        for (int left = Math.min(count, waiting.size());
+                left > 0
+                        && bytes < shard.settings().memoryBytesMax()
+                        && shard.journal().takesMore();
+                left--) {
+            Waiting next = waiting.remove();
+            SessionRow row = StoredWills.read(shard, next.row());
+            bytes += row.willBytes();
+            Will will = row.will();
+            if (will == null || !next.routed()) {
+                publish(row);
+            } else if (router.obstacle(will.message().topic(), will.retain()) != null) {
+                waiting.add(next);
+            } else {
+                router.retry(
+                        publication(row, will, true),
+                        next.selection(),
+                        receipt(row, next.selection()));
+            }
+        }
     }
 
     /** Access rules may have changed since CONNECT. */
@@ -106,9 +178,10 @@ public final class Wills {
      * connection. One of an earlier start may have been published then; in a cluster what that
      * leader published may come last.
      */
-    private PublishSequence sequence(SessionRow row) {
+    private PublishSequence sequence(SessionRow row, boolean retry) {
         boolean repeat =
-                shard.settings().isClustered()
+                retry
+                        || shard.settings().isClustered()
                         || row.attachment() < shard.journal().firstAttachment();
         return new PublishSequence(originOf(shard.number(), row.attachment()), 1, repeat);
     }
@@ -117,9 +190,7 @@ public final class Wills {
      * A negative number for an attachment, which fills its 63 bits: no other has it, but by luck.
      */
     public static long originOf(int shard, long attachment) {
-        long mixed = (attachment + shard * 0x9E3779B97F4A7C15L) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ mixed >>> 29) * 0x94D049BB133111EBL;
-        return mixed ^ mixed >>> 32 | Long.MIN_VALUE;
+        return PublishSequence.source(shard, attachment);
     }
 
     /** The connection has ended, and does not come back, whatever becomes of its will. */
@@ -146,6 +217,7 @@ public final class Wills {
     /** Called about once a second. */
     public void tick() {
         ticks++;
+        retry(RETRIES_MAX);
         removeOld();
     }
 

@@ -55,6 +55,16 @@ class PublishGateTest {
     /** All subscribers are at an event loop. */
     private static final class Nowhere implements ShardDelivery {
         @Override
+        public void hold(Publication publication, String sharedFilter, Receipt receipt) {
+            throw new AssertionError("no shared subscriptions");
+        }
+
+        @Override
+        public boolean isShard(int deliveryLoop) {
+            return false;
+        }
+
+        @Override
         public void delay(Publication publication, Receipt receipt) {}
 
         @Override

@@ -28,7 +28,7 @@ public class NoPublisher implements ShardRouter {
     }
 
     @Override
-    public void retry(Publication publication, Receipt receipt) {
+    public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
         publish(publication, receipt);
     }
 

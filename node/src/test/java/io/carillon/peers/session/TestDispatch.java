@@ -81,7 +81,7 @@ final class TestDispatch implements ShardRouter {
     }
 
     @Override
-    public void retry(Publication publication, Receipt receipt) {
+    public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
         publish(publication, receipt);
     }
 

@@ -10,7 +10,6 @@ import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
-import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardRouter;
@@ -96,15 +95,27 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     /** By what is known: a shared subscription that is not is chosen for when it goes. */
     @Override
     public SharedSelection choose(Topic topic) {
-        return router.choose(topic);
+        return isHeld()
+                ? router.choose(topic)
+                : new SharedSelection(router.choose(topic).each(), false);
     }
 
     @Override
-    public void retry(Publication publication, Receipt receipt) {
+    public boolean isInSync() {
+        return isHeld();
+    }
+
+    @Override
+    public @Nullable PublishOutcome obstacle(Topic topic, boolean retain) {
+        return waitingBytes.get() >= bytesMax ? OUT_OF_SYNC : router.obstacle(topic, retain);
+    }
+
+    @Override
+    public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
         if (isFree()) {
-            router.retry(publication, receipt);
+            router.retry(publication, selection, receipt);
         } else {
-            hold(publication, () -> router.retry(publication, receipt), receipt);
+            hold(publication, () -> router.retry(publication, selection, receipt), receipt);
         }
     }
 
@@ -164,15 +175,12 @@ public final class PublishGate implements ShardRouter, MessageRouter {
                 () -> {
                     if (waiting.isEmpty() && isHeld()) {
                         pass(task);
-                    } else if (waitingBytes.get() + bytes <= bytesMax) {
+                    } else if (publication.sequence() != null
+                            || waitingBytes.get() + bytes <= bytesMax) {
                         waiting.add(new Held(task, receipt, bytes));
                         waitingBytes.addAndGet(bytes);
                     } else {
-                        pass(
-                                () ->
-                                        receipt.done(
-                                                Reason.NOT_SENT.because(
-                                                        "this node is not in sync with the cluster")));
+                        pass(() -> receipt.done(OUT_OF_SYNC));
                     }
                 });
     }

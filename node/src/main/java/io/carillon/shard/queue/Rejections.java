@@ -4,25 +4,32 @@ import io.carillon.record.PublishSequence;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.TakenNumbers;
-import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.PublishSource;
 import io.carillon.shard.store.Spaces;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The exceptions to the {@link DeduplicationTable}: numbered messages that the shard has seen but a
- * full sink refused. When such a message is repeated, exactly those sinks still need it.
+ * The exceptions to the {@link DeduplicationTable}: numbered messages that a receiver did not
+ * store. A later number covers them in that table, so without these records their repetition would
+ * be acknowledged.
  *
  * <p>They are stored, and expire, as rows of that table: a bitmap of 64 numbers for each publisher
- * and sink queue, in a ring of rows that covers far more numbers than a publisher can have in
- * flight.
+ * and kind of rejection, in a ring of rows that covers far more numbers than a publisher can have
+ * in flight.
  */
-final class SinkRefusals {
+public final class Rejections {
     private static final int RING_ROWS = 16_384;
     private static final int UNFLUSHED_MAX = 1_024;
+
+    private static final String UNSTORED = "!unstored/";
+    private static final String DROPPED = "!dropped/";
 
     private final ShardContext shard;
 
@@ -31,12 +38,35 @@ final class SinkRefusals {
 
     private boolean invalid;
 
-    SinkRefusals(ShardContext shard) {
+    Rejections(ShardContext shard) {
         this.shard = shard;
     }
 
+    /** The shard stored nothing of what came that way; see {@link PublishSource}. */
+    public static String unstored(@Nullable String via) {
+        return via == null ? UNSTORED : UNSTORED + via;
+    }
+
+    /** A full queue dropped it by its policy. */
+    static String dropped(@Nullable String via) {
+        return via == null ? DROPPED : DROPPED + via;
+    }
+
+    /** That sink or work queue was full. */
+    static String of(DurableSubscriber queue) {
+        SinkQueue sink = queue.sink();
+        return sink == null
+                ? queue.clientId()
+                : QueueKind.SINK.clientId(String.valueOf(sink.session.queueId()));
+    }
+
+    /** Whether a deduplication row holds rejections by a whole shard. */
+    public static boolean owns(@Nullable String via) {
+        return via != null && (via.startsWith(UNSTORED) || via.startsWith(DROPPED));
+    }
+
     /** To be called before a message is placed, while its record may still be closed. */
-    void prepare() {
+    public void prepare() {
         if (invalid || unflushed.size() > UNFLUSHED_MAX) {
             shard.journal().flush();
             unflushed.clear();
@@ -49,12 +79,12 @@ final class SinkRefusals {
         invalid = !unflushed.isEmpty();
     }
 
-    boolean contains(PublishSequence sequence, SinkSession sink) {
-        return !row(source(sequence, sink), sequence).has(sequence.number());
+    public boolean contains(PublishSequence sequence, String kind) {
+        return !row(source(sequence, kind), sequence).has(sequence.number());
     }
 
-    void set(PublishSequence sequence, SinkSession sink, boolean refused) {
-        PublishSource source = source(sequence, sink);
+    public void set(PublishSequence sequence, String kind, boolean refused) {
+        PublishSource source = source(sequence, kind);
         TakenNumbers before = row(source, sequence);
         TakenNumbers after =
                 refused ? before.without(sequence.number()) : before.with(sequence.number());
@@ -76,9 +106,8 @@ final class SinkRefusals {
         return row.newest() == end ? row : new TakenNumbers(end, 0);
     }
 
-    private static PublishSource source(PublishSequence sequence, SinkSession sink) {
+    private static PublishSource source(PublishSequence sequence, String kind) {
         long slot = sequence.number() / Long.SIZE % RING_ROWS;
-        return new PublishSource(
-                sequence.session(), SinkSession.PREFIX + sink.queueId() + "/" + slot);
+        return new PublishSource(sequence.session(), kind + "/" + slot);
     }
 }

@@ -1,0 +1,168 @@
+package io.carillon.shard;
+
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Inbound;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.PublishOutcome.Rejected;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+
+/**
+ * The QoS 2 messages of persistent sessions: numbered, routed, and answered once both are durable
+ * [MQTT-4.3.3-8] [MQTT-4.3.3-9]. While the node may not know all shared subscriptions, they wait in
+ * order and unnumbered, since the members are stored with the number.
+ */
+final class ExactlyOncePublishes {
+    private static final long POLL_MILLIS = 20;
+    private static final int OVERHEAD_BYTES = 128;
+
+    private final ShardContext shard;
+    private final Queue<Held> held = new ArrayDeque<>();
+    private long heldBytes;
+
+    private record Held(
+            Client client, DurableSession session, ClientChannel channel, Packet packet) {}
+
+    ExactlyOncePublishes(ShardContext shard) {
+        this.shard = shard;
+    }
+
+    /** A PUBLISH or PUBREL of a connected client. */
+    void receive(Client client, DurableSession session, Packet packet, ClientEffects effects) {
+        if (held.isEmpty()) {
+            if (packet instanceof Pubrel || shard.publisher().get().isInSync()) {
+                handle(client, session, packet, effects);
+                return;
+            }
+            shard.schedule(POLL_MILLIS, this::poll);
+        }
+        held.add(new Held(client, session, Objects.requireNonNull(client.channel), packet));
+        heldBytes += OVERHEAD_BYTES + (packet instanceof Publish it ? it.message().bytes() : 0);
+        if (heldBytes > shard.settings().memoryBytesMax()) {
+            effects.flush();
+            release();
+        }
+    }
+
+    private void poll() {
+        if (shard.publisher().get().isInSync()) {
+            release();
+        } else if (!held.isEmpty()) {
+            shard.schedule(POLL_MILLIS, this::poll);
+        }
+    }
+
+    /** A later connection, or the same one after it has reattached, sends its packets again. */
+    private void release() {
+        heldBytes = 0;
+        while (!held.isEmpty()) {
+            Held next = held.remove();
+            try {
+                if (next.channel().equals(next.client().channel) && !next.session().ended()) {
+                    ClientEffects effects = new ClientEffects(shard, next.client());
+                    handle(next.client(), next.session(), next.packet(), effects);
+                    effects.flush();
+                }
+            } catch (ShardStopped e) {
+                if (!shard.journal().isLost()) {
+                    next.channel()
+                            .close(
+                                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                                    shard.journal().refusal());
+                }
+            }
+        }
+    }
+
+    private void handle(
+            Client client, DurableSession session, Packet packet, ClientEffects effects) {
+        if (packet instanceof Publish publish) {
+            publish(client, session, publish, effects);
+        } else {
+            session.acknowledge(packet, effects);
+        }
+    }
+
+    private void publish(
+            Client client, DurableSession session, Publish packet, ClientEffects effects) {
+        shard.journal().requireRoom();
+        ShardRouter router = shard.publisher().get();
+        Topic topic = packet.message().topic();
+        boolean isNew = !session.inbound().knows(packet.packetId());
+        PublishOutcome obstacle =
+                router.isInSync()
+                        ? router.obstacle(topic, packet.retain())
+                        : ShardRouter.OUT_OF_SYNC;
+        if (isNew && session.inbound().reject(packet, obstacle, shard.now(), effects)) {
+            shard.metrics().refused.increment();
+            return;
+        }
+        SharedSelection chosen = isNew ? router.choose(topic) : SharedSelection.NONE;
+        Inbound.Exchange exchange = session.publish(packet, chosen.picks(), shard.now(), effects);
+        if (exchange == null) {
+            return;
+        }
+        SharedSelection selection =
+                isNew && !exchange.isRetry() ? chosen : SharedSelection.again(exchange.picks());
+        Publication publication =
+                new Publication(
+                        packet.message(),
+                        packet.qos(),
+                        packet.retain(),
+                        client.id,
+                        client.attachment,
+                        exchange.sequence(),
+                        shard.settings().needsPrincipal(topic, packet.retain())
+                                ? client.principal
+                                : null);
+        Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
+        Runnable route =
+                exchange.isRetry()
+                        ? () -> router.retry(publication, selection, receipt)
+                        : () -> router.publish(publication, selection, receipt);
+        if (shard.settings().isClustered()) {
+            // Or the next leader might give it another number, or choose other members.
+            shard.journal().whenDurable(route);
+            return;
+        }
+        if (!selection.isEmpty()) {
+            shard.journal().flush(); // no crash keeps the delivery and loses the choice
+        }
+        route.run();
+    }
+
+    private void routed(
+            Client client,
+            DurableSession session,
+            Inbound.Exchange exchange,
+            PublishOutcome outcome) {
+        if (session.ended()) {
+            return;
+        }
+        ClientEffects effects = new ClientEffects(shard, client);
+        session.routed(
+                exchange,
+                outcome instanceof Rejected it
+                                && !it.isRecorded(shard.settings().recordsRejections())
+                        ? Reason.NOT_SENT.because(it.cause())
+                        : outcome,
+                effects);
+        effects.flush();
+    }
+}

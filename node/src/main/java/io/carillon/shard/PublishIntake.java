@@ -1,0 +1,330 @@
+package io.carillon.shard;
+
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.PublishOutcome.Rejected;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Publication.Source;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.handover.HoldingQueues;
+import io.carillon.shard.outbox.DelayedMessages;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.queue.DeferredPublications;
+import io.carillon.shard.queue.QueueWriter;
+import io.carillon.shard.queue.Rejections;
+import io.carillon.shard.queue.SequenceCheck;
+import io.carillon.shard.queue.StalePublishFilter;
+import io.carillon.shard.retained.RetainedStore;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.storage.StorageException;
+import io.carillon.topic.Target;
+import io.carillon.topic.Targets;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one way in which a publication enters a shard. It waits for room, drops what the shard
+ * already has, and stores each rejection of a numbered message before it reports it. On the shard's
+ * loop.
+ */
+final class PublishIntake {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final Purpose MATCHING = new Purpose.Matching();
+    private static final Purpose RETAINING = new Purpose.Retaining();
+    private static final PublishOutcome REJECTED_BEFORE =
+            Reason.OVERLOADED.because("there was no room for its first transmission");
+
+    private final ShardContext shard;
+    private final DeduplicationTable deduplication;
+    private final Rejections rejections;
+    private final QueueWriter queues;
+    private final RetainedStore retained;
+    private final DelayedMessages delayed;
+    private final HoldingQueues holding;
+    private final DeferredPublications deferred;
+    private final SequenceCheck sequenceCheck = new SequenceCheck();
+    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+
+    PublishIntake(
+            ShardContext shard,
+            DeduplicationTable deduplication,
+            QueueWriter queues,
+            RetainedStore retained,
+            DelayedMessages delayed,
+            HoldingQueues holding) {
+        this.shard = shard;
+        this.deduplication = deduplication;
+        this.rejections = deduplication.rejections();
+        this.queues = queues;
+        this.retained = retained;
+        this.delayed = delayed;
+        this.holding = holding;
+        this.deferred = new DeferredPublications(shard, queues::hasRoom);
+    }
+
+    /** For targets that the router of a standalone node has matched. */
+    void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
+        String group = QueueWriter.sharedFilter(QueueWriter.sharedMember(targets));
+        admit(
+                new Arrival(
+                        publication,
+                        group == null ? MATCHING : new Purpose.Member(group),
+                        targets,
+                        receipt));
+    }
+
+    void retain(Publication publication, @Nullable Receipt receipt) {
+        admit(new Arrival(publication, RETAINING, Targets.NONE, receipt));
+    }
+
+    /** Matches a message here, or sends it back if an earlier one of its stream is missing. */
+    void receive(ShardMessage message, @Nullable Receipt sender) {
+        Receipt receipt = sender;
+        ShardMessage.Order order = message.order();
+        if (order != null && sender != null) {
+            if (sequenceCheck.take(order) == SequenceCheck.Place.BEHIND_A_GAP) {
+                sender.done(NOT_LEADER);
+                return;
+            }
+            receipt = sequenceCheck.watched(order, sender);
+        }
+        Publication publication = message.publication();
+        Arrival arrival = new Arrival(publication, message.purpose(), targets(message), receipt);
+        boolean matching = message.purpose() instanceof Purpose.Matching;
+        if (matching && stalePublishFilter.isStale(publication)) {
+            arrival.respond(StalePublishFilter.SUPERSEDED);
+        } else if (matching && arrival.targets.size() == 0) {
+            arrival.respond(STORED);
+        } else {
+            admit(arrival);
+        }
+    }
+
+    /** The log takes no more: responds to all that wait for room. */
+    void release() {
+        deferred.run();
+    }
+
+    private Targets targets(ShardMessage message) {
+        return switch (message.purpose()) {
+            case Purpose.Matching _ ->
+                    shard.trie()
+                            .match(message.publication().message().topic())
+                            .targets(shard.deliveryLoop());
+            case Purpose.Member(String group, long _) -> {
+                Target member =
+                        message.publication().source() == Source.RETURNED
+                                ? null
+                                : shard.trie().pickAt(TopicFilter.of(group), shard.deliveryLoop());
+                yield member == null ? Targets.NONE : member.alone();
+            }
+            case Purpose.Retaining _, Purpose.Delaying _ -> Targets.NONE;
+        };
+    }
+
+    /** A returned message is stored even on a nearly full disk, because it has no other copy. */
+    private void admit(Arrival arrival) {
+        Publication publication = arrival.publication;
+        boolean blocked =
+                publication.sequence() != null
+                        && publication.source() != Source.RETURNED
+                        && deferred.isBlocked();
+        if (blocked && deferred.hasRoomFor(publication)) {
+            deferred.add(publication, () -> store(arrival, false));
+        } else {
+            store(arrival, blocked);
+        }
+    }
+
+    private void store(Arrival arrival, boolean blocked) {
+        PublishSequence sequence = arrival.publication.sequence();
+        try {
+            if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
+                arrival.respond(NOT_LEADER);
+            } else if (sequence == null) {
+                write(arrival, arrival.receipt);
+            } else {
+                storeOnce(arrival, sequence, blocked);
+            }
+        } catch (RuntimeException e) {
+            if (!(e instanceof ShardStopped)) {
+                LOG.error("shard {} failed to store a message", shard.number(), e);
+            }
+            deduplication.forget();
+            arrival.done(shard.journal().failure());
+        }
+    }
+
+    private void storeOnce(Arrival arrival, PublishSequence sequence, boolean blocked) {
+        Publication publication = arrival.publication;
+        String via = arrival.via();
+        rejections.prepare();
+        boolean seen = deduplication.isKnown(sequence, via);
+        boolean unstored =
+                (seen || mayBeRepeat(publication, sequence))
+                        && rejections.contains(sequence, Rejections.unstored(via));
+        if (seen && !unstored) {
+            if (publication.source() == Source.BROKER && shard.journal().takesMore()) {
+                // Its retries can outlast the row.
+                shard.queues().add(deduplication.takes(sequence, via));
+                shard.journal().seal();
+            }
+            queues.repeat(publication, sequence, via, arrival.targets, arrival.receipt);
+            return;
+        }
+        arrival.isNew = true;
+        if (unstored && !publication.keepsItsNumber()) {
+            arrival.done(REJECTED_BEFORE);
+        } else if (blocked) {
+            queues.refuse(publication, arrival.targets, arrival);
+        } else {
+            write(arrival, arrival);
+            if (unstored && !arrival.rejected) {
+                rejections.set(sequence, Rejections.unstored(via), false);
+            }
+        }
+    }
+
+    /** A former leader's copy is not marked as a repeat, and may arrive after its successor's. */
+    private boolean mayBeRepeat(Publication publication, PublishSequence sequence) {
+        return sequence.repeat()
+                || shard.settings().isClustered()
+                        && (publication.qos() == QoS.EXACTLY_ONCE || publication.keepsItsNumber());
+    }
+
+    private void write(Arrival arrival, @Nullable Receipt receipt) {
+        Publication publication = arrival.publication;
+        switch (arrival.purpose) {
+            case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
+            case Purpose.Retaining _ -> retained.retain(publication, receipt);
+            case Purpose.Delaying _ -> {
+                if (queues.hasRoom()) {
+                    queues.respond(receipt, delayed.add(publication));
+                } else {
+                    queues.refuse(publication, Targets.NONE, receipt);
+                }
+            }
+            case Purpose.Member(String group, long _) -> {
+                if (isPresent(QueueWriter.sharedMember(arrival.targets))) {
+                    queues.enqueue(publication, arrival.targets, receipt);
+                } else {
+                    queues.respond(receipt, hold(arrival, group));
+                }
+            }
+        }
+    }
+
+    private static boolean isPresent(@Nullable Target member) {
+        return member != null
+                && member.subscriber() instanceof DurableSubscriber subscriber
+                && !subscriber.session().ended()
+                && !subscriber.isEvicted();
+    }
+
+    /** Its member has left. Stored together with its number, it goes to only one other. */
+    private PublishOutcome hold(Arrival arrival, String group) {
+        if (!shard.journal().isOpen()) {
+            return shard.journal().failure();
+        }
+        if (arrival.publication.source() == Source.HANDOVER) {
+            return SharedSettings.NO_ROOM;
+        }
+        PublishOutcome outcome = holding.add(arrival.publication, group);
+        PublishSequence sequence = arrival.publication.sequence();
+        if (sequence != null && outcome.isSuccess()) {
+            shard.queues().add(deduplication.takes(sequence, arrival.via()));
+        }
+        return outcome;
+    }
+
+    /** A publication at this shard. As a receipt, it records that nothing of it was stored. */
+    private final class Arrival implements Receipt {
+        final Publication publication;
+        final Purpose purpose;
+        final Targets targets;
+        final @Nullable Receipt receipt;
+        boolean isNew;
+        boolean rejected;
+        private boolean answered;
+
+        Arrival(
+                Publication publication,
+                Purpose purpose,
+                Targets targets,
+                @Nullable Receipt receipt) {
+            this.publication = publication;
+            this.purpose = purpose;
+            this.targets = targets;
+            this.receipt = receipt;
+        }
+
+        @Nullable String via() {
+            return switch (purpose) {
+                case Purpose.Matching _, Purpose.Delaying _ -> null;
+                case Purpose.Retaining _ -> DeduplicationTable.RETAINED;
+                // Returned messages overtake those that wait for room.
+                case Purpose.Member(String group, long _) ->
+                        publication.source() == Source.RETURNED ? "!returned/" + group : group;
+            };
+        }
+
+        @Override
+        public void done(PublishOutcome outcome) {
+            PublishSequence sequence = publication.sequence();
+            rejected = isUnstored(outcome);
+            if (sequence == null || !rejected) {
+                respond(outcome);
+            } else if (isNew && shard.journal().isOpen()) {
+                record(sequence, outcome);
+            } else {
+                respondUnrecorded();
+            }
+        }
+
+        /** A full queue records its own rejection, together with the other receivers' entries. */
+        private boolean isUnstored(PublishOutcome outcome) {
+            return outcome instanceof Rejected(Reason reason, _)
+                    ? reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL
+                    : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
+        }
+
+        private void record(PublishSequence sequence, PublishOutcome outcome) {
+            try {
+                rejections.set(sequence, Rejections.unstored(via()), true);
+                shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded);
+            } catch (StorageException e) {
+                LOG.error("shard {} failed to record a rejection", shard.number(), e);
+                respondUnrecorded();
+            }
+        }
+
+        /** In a cluster the sender repeats it, and all behind it, until a leader can decide. */
+        private void respondUnrecorded() {
+            deduplication.forget();
+            respond(
+                    shard.settings().isClustered()
+                            ? NOT_LEADER
+                            : Reason.NOT_SENT.because(shard.journal().refusal()));
+        }
+
+        void respond(PublishOutcome outcome) {
+            if (receipt != null && !answered) {
+                answered = true;
+                receipt.done(outcome);
+            }
+        }
+    }
+}

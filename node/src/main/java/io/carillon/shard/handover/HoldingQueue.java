@@ -1,0 +1,219 @@
+package io.carillon.shard.handover;
+
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.Queued;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Effects;
+import io.carillon.session.Outbox;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.QueueExit;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.will.StoredSelection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Offers its messages to the members of their group, a page at a time, and removes each once a
+ * member has stored it. It deletes itself when it is empty.
+ */
+final class HoldingQueue {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final int PAGE_MIN = 8;
+    private static final int PAGE_MAX = 256;
+    private static final long PAGE_BYTES = 1024 * 1024;
+    private static final long PAUSE_MILLIS_MIN = 20;
+    private static final long PAUSE_MILLIS_MAX = 1_000;
+
+    /** Members with clean sessions need time to return after a restart or a deployment. */
+    private static final long MEMBERLESS_MILLIS_MAX = 600_000;
+
+    private final ShardContext shard;
+    private final long session;
+    private final Outbox outbox;
+    private final StoredSelection selections;
+    private final Effects effects;
+    private final Consumer<HoldingQueue> whenEmpty;
+
+    private final List<Offer> offers = new ArrayList<>();
+    private int unanswered;
+    private int removed;
+    private long round;
+    private int pageSize = PAGE_MAX;
+    private long pauseMillis;
+    private long memberlessMillis;
+    private boolean memberless;
+    private boolean waitLogged;
+    private long reported;
+
+    private static final class Offer {
+        final Queued queued;
+        final StoredSelection.Choice choice;
+        PublishOutcome outcome = NOT_LEADER;
+
+        Offer(Queued queued, StoredSelection.Choice choice) {
+            this.queued = queued;
+            this.choice = choice;
+        }
+    }
+
+    HoldingQueue(ShardContext shard, DurableSession session, Consumer<HoldingQueue> whenEmpty) {
+        this.shard = shard;
+        this.session = session.row().session();
+        this.outbox = session.outbox();
+        this.selections = new StoredSelection(shard);
+        this.effects = new ClientEffects(shard, new Client(QueueKind.HANDOVER_ID));
+        this.whenEmpty = whenEmpty;
+    }
+
+    boolean isFull() {
+        return outbox.size().bytes() >= shard.settings().features().reserveBytes();
+    }
+
+    void add(Message message, QoS qos, boolean retain, String group) {
+        shard.queues()
+                .add(session, outbox.append(message, qos, retain, Publish.NO_IDENTIFIERS, group));
+    }
+
+    void report(long messages) {
+        shard.metrics().handoverMessages.addAndGet(messages - reported);
+        reported = messages;
+    }
+
+    void offerPage() {
+        shard.whenWritable(this::choose);
+    }
+
+    private void choose() {
+        shard.journal().flush();
+        List<Queued> page =
+                shard.queues().readSome(session, 0, Long.MAX_VALUE, pageSize, PAGE_BYTES);
+        if (page.isEmpty()) {
+            shard.removeSession(session);
+            report(0);
+            whenEmpty.accept(this);
+            return;
+        }
+        report(outbox.size().messages());
+        offers.clear();
+        removed = 0;
+        memberless = false;
+        long source = PublishSequence.source(session, shard.journal().firstAttachment() + ++round);
+        for (Queued queued : page) {
+            // Receivers distinguish only the last 64 numbers.
+            if (queued.qos() == QoS.EXACTLY_ONCE
+                    && queued.seq() >= page.getFirst().seq() + Long.SIZE) {
+                break;
+            }
+            choose(queued, source);
+        }
+        shard.journal()
+                .whenDurable(
+                        () -> shard.later(this::send),
+                        () -> shard.schedule(PAUSE_MILLIS_MAX, this::offerPage));
+    }
+
+    private void choose(Queued queued, long source) {
+        Message message = queued.message();
+        String group = queued.sharedFilter();
+        if (message == null || group == null || !outbox.mayGoToAnother(queued)) {
+            remove(queued, QueueExit.SESSION_ENDED);
+        } else if (message.expired(shard.clock().earliestMillis())) {
+            remove(queued, QueueExit.EXPIRED);
+        } else if (shard.publisher().get().isInSync()) {
+            StoredSelection.Choice choice =
+                    selections.ofEntry(session, queued, TopicFilter.of(group), source);
+            if (!choice.selection().isEmpty()) {
+                offers.add(new Offer(queued, choice));
+                return;
+            }
+            memberless = true;
+            if (memberlessMillis >= MEMBERLESS_MILLIS_MAX) {
+                remove(queued, QueueExit.NO_GROUP_MEMBER);
+            }
+        }
+    }
+
+    private void send() {
+        unanswered = offers.size() + 1;
+        for (Offer offer : offers) {
+            Queued queued = offer.queued;
+            Publication publication =
+                    new Publication(
+                            Objects.requireNonNull(queued.message()),
+                            queued.qos(),
+                            queued.retain(),
+                            null,
+                            0,
+                            offer.choice.sequence(),
+                            null,
+                            Publication.Source.HANDOVER);
+            shard.publisher()
+                    .get()
+                    .give(
+                            publication,
+                            offer.choice.selection(),
+                            shard.receipt(
+                                    outcome -> {
+                                        offer.outcome = outcome;
+                                        answered();
+                                    }));
+        }
+        answered();
+    }
+
+    private void answered() {
+        if (--unanswered == 0) {
+            shard.whenWritable(this::settle);
+        }
+    }
+
+    private void settle() {
+        String group = offers.isEmpty() ? null : offers.getFirst().queued.sharedFilter();
+        while (!offers.isEmpty()) {
+            Offer offer = offers.removeFirst();
+            if (offer.outcome.isSuccess()) {
+                remove(offer.queued, QueueExit.MOVED);
+            }
+            // A rejection is final, so the next round may choose another member.
+            if (offer.choice.sequence() != null && offer.outcome != NOT_LEADER) {
+                selections.forget(session, offer.queued);
+            }
+        }
+        pageSize = Math.clamp(4L * removed, PAGE_MIN, PAGE_MAX);
+        pauseMillis =
+                removed > 0 ? 0 : Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+        memberlessMillis = memberless ? memberlessMillis + pauseMillis : 0;
+        if (pauseMillis == PAUSE_MILLIS_MAX && group != null && !waitLogged) {
+            waitLogged = true;
+            LOG.info(
+                    "shard {}: {} messages of {} wait until a member has room; connect or add a member",
+                    shard.number(),
+                    reported,
+                    group);
+        }
+        if (removed > 0) {
+            shard.later(this::offerPage);
+        } else {
+            shard.schedule(pauseMillis, this::offerPage);
+        }
+    }
+
+    private void remove(Queued queued, QueueExit exit) {
+        outbox.remove(queued, exit, effects);
+        removed++;
+    }
+}
