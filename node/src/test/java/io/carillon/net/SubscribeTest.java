@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -22,6 +23,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.subscribe.RetainedFeed;
+import io.carillon.session.QueueLimits;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -386,6 +388,24 @@ final class SubscribeTest {
         boolean anew = count > 1_024;
         for (int i = 0; i < count; i++) {
             client.expect(publish("kept/" + i, "new", QoS.AT_MOST_ONCE, 0, anew));
+        }
+        client.expectNothing();
+    }
+
+    @Test
+    void retainedMessagesWaitForCapacityInASmallQueue() {
+        TestLimits limits = new TestLimits();
+        limits.queue = new QueueLimits(2, 1 << 20, false, 1);
+        TestBroker broker = new TestBroker(limits);
+        for (int i = 0; i < 9; i++) {
+            broker.retained.keep("kept/" + i, "x", QoS.AT_LEAST_ONCE);
+        }
+        TestClient client = broker.open().in(MqttVersion.V5, "c");
+        client.subscribed("kept/#", QoS.AT_LEAST_ONCE);
+        for (int i = 0; i < 9; i++) {
+            Publish got = client.expect(Publish.class);
+            assertEquals("kept/" + i, got.message().topic().name());
+            client.send(new Puback(got.packetId()));
         }
         client.expectNothing();
     }

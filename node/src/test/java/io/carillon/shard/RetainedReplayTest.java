@@ -7,14 +7,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Author;
 import io.carillon.record.Principal;
+import io.carillon.record.RetainedRow;
 import io.carillon.record.Rows;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.StorageException;
@@ -26,7 +37,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +98,21 @@ class RetainedReplayTest {
         assertFalse(hasStoredCursor());
         node = node.crash();
         assertEquals(List.of(), TestClient.durable(node, "c").takeMessages());
+    }
+
+    /** A bridge subscribes like this after a restart. */
+    @Test
+    void subscribingAgainWithoutRetainedMessagesKeepsThePendingReplay() {
+        retain(100, QoS.EXACTLY_ONCE);
+        subscribe();
+        node = node.crash();
+        SubscriptionOptions never =
+                new SubscriptionOptions(
+                        QoS.EXACTLY_ONCE, true, true, SubscriptionOptions.RetainHandling.NEVER);
+        TestClient.durable(node, "c").send(new Subscription(TopicFilter.of("t/#"), never, 0));
+        node.run();
+        node = node.crash();
+        assertReplayed();
     }
 
     @Test
@@ -192,6 +220,42 @@ class RetainedReplayTest {
         }
         node.advanceSeconds(6);
         assertFalse(hasStoredCursor());
+    }
+
+    @Test
+    void aMessageWaitsWhileItsPublisherCannotBeAuthorized() {
+
+        Author author = new Author("p", Principal.user("ann"));
+        RetainedRow row = new RetainedRow(TestNode.message("t/1", "x"), QoS.AT_LEAST_ONCE, author);
+        RetainedSource source =
+                new RetainedSource() {
+                    @Override
+                    public RetainedQuery retained(TopicFilter filter) {
+                        return node.shards.retained(filter);
+                    }
+
+                    @Override
+                    public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
+                        sink.accept(new RetainedPage(List.of(row), null));
+                    }
+                };
+        PublishRights unavailable =
+                new PublishRights() {
+                    @Override
+                    public boolean mayPublish(Author by, Topic topic, QoS qos, boolean retain) {
+                        return true;
+                    }
+
+                    @Override
+                    public CompletableFuture<Boolean> mayRetain(Author by, Topic topic, QoS qos) {
+                        return CompletableFuture.failedFuture(
+                                new IllegalStateException("no quorum"));
+                    }
+                };
+        RetainedQuery query = source.retained(TopicFilter.of("t/1"));
+        List<RetainedPage> pages = new ArrayList<>();
+        new AuthorizedRetained(source, unavailable).read(query, pages::add);
+        assertEquals(List.of(RetainedPage.unavailable(query)), pages);
     }
 
     @Test
