@@ -112,10 +112,10 @@ final class DefaultsTest {
             mqtt.publishRate.messages 0
             mqtt.publishTimeout 30000
             mqtt.queue.maxBytes 67108864
-            mqtt.queue.reserveBytes 1073741824
             mqtt.queue.maxMessages 100000
             mqtt.queue.policy REJECT_NEW
             mqtt.queue.qos0WhileOffline false
+            mqtt.queue.reserveBytes 1073741824
             mqtt.queuePrefix false
             mqtt.receiveMax 256
             mqtt.rejectControlCharacters false
