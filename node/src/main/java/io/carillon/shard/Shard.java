@@ -7,6 +7,7 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.loop.Slices;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
@@ -20,6 +21,7 @@ import io.carillon.storage.Batch;
 import io.carillon.storage.StorageException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class Shard implements ShardMachine<ShardRecord> {
     private static final long READ_ERROR_LOG_MILLIS = 60_000;
 
     private static final int LOGGED_SESSIONS_MIN = 1_000;
+    private static final int LARGE_MESSAGE_BYTES = 1_024;
 
     private final ShardSite site;
     private final StateWriter writer;
@@ -60,10 +63,10 @@ final class Shard implements ShardMachine<ShardRecord> {
     /** Whether wills and expiries may begin: the node's other parts are there. */
     private boolean begun;
 
-    Shard(ShardSite site) {
+    Shard(ShardSite site, AtomicInteger stalledInboxes) {
         this.site = site;
         this.writer = new StateWriter(site.number());
-        this.inbox = new ShardInbox(site.loop(), site.number());
+        this.inbox = new ShardInbox(site.loop(), site.number(), stalledInboxes);
     }
 
     ShardInbox inbox() {
@@ -312,14 +315,33 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     /** Runs the task on the shard's loop if this node leads, else tells the receipt. Any thread. */
     void post(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
+        inbox.execute(request(receipt, ifLeader));
+    }
+
+    /**
+     * The same for a message. Each shard stores its own copy, so a burst of large ones for many
+     * shards would fill the log before backpressure reaches the publisher: they wait for it.
+     */
+    void post(Message message, @Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
         inbox.execute(
-                () -> {
-                    if (leadership != null) {
-                        ifLeader.accept(leadership);
-                    } else if (receipt != null) {
-                        receipt.done(NOT_LEADER);
-                    }
-                });
+                request(receipt, ifLeader),
+                receipt == null || message.bytes() < LARGE_MESSAGE_BYTES
+                        ? null
+                        : () ->
+                                leadership != null
+                                        && site.log().congested()
+                                        && site.trie().match(message.topic()).deliveryLoops().length
+                                                > 2);
+    }
+
+    private Runnable request(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
+        return () -> {
+            if (leadership != null) {
+                ifLeader.accept(leadership);
+            } else if (receipt != null) {
+                receipt.done(NOT_LEADER);
+            }
+        };
     }
 
     /** Null if this node does not lead the shard or cannot read it now; the caller retries. */

@@ -4,6 +4,9 @@ import io.carillon.loop.Loop;
 import io.carillon.loop.NamedTask;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the requests to one shard on its loop, in order, and holds them while the shard loads. The
@@ -14,28 +17,40 @@ final class ShardInbox implements Executor {
     private static final int SLICE_REQUESTS = 32;
 
     private static final int HELD_MAX = 20_000;
+    private static final long POLL_MILLIS = 2;
+
+    /** A disk that is stuck must not block the shard's other requests. */
+    private static final long WAIT_MILLIS_MAX = 5_000;
 
     private final Loop loop;
     private final String name;
-    private final ArrayDeque<Runnable> held = new ArrayDeque<>();
+    private final ArrayDeque<Request> held = new ArrayDeque<>();
     private boolean holding;
     private volatile boolean full;
 
+    // While a request waits for the log, and until those behind it have run.
+    private final AtomicInteger stalledInboxes;
+    private boolean stalled;
+    private boolean polling;
+    private long waitedMillis;
+
     private final class Request implements NamedTask {
         private final Runnable task;
+        private final @Nullable BooleanSupplier blocked;
 
-        Request(Runnable task) {
+        Request(Runnable task, @Nullable BooleanSupplier blocked) {
+            this.blocked = blocked;
             this.task = task;
         }
 
         @Override
         public void run() {
-            if (!holding && held.isEmpty()) {
+            if (!holding && held.isEmpty() && !mustWait(this)) {
                 task.run();
                 return;
             }
-            held.add(task);
-            full = holding && held.size() >= HELD_MAX;
+            held.add(this);
+            full = (holding || stalled) && held.size() >= HELD_MAX;
             runOldest(); // one out for each one in, so that the backlog ends under any load
         }
 
@@ -45,7 +60,8 @@ final class ShardInbox implements Executor {
         }
     }
 
-    ShardInbox(Loop loop, int shard) {
+    ShardInbox(Loop loop, int shard, AtomicInteger stalledInboxes) {
+        this.stalledInboxes = stalledInboxes;
         this.loop = loop;
         this.name = "request to shard " + shard;
     }
@@ -53,7 +69,38 @@ final class ShardInbox implements Executor {
     /** Any thread. */
     @Override
     public void execute(Runnable task) {
-        loop.execute(new Request(task));
+        execute(task, null);
+    }
+
+    /** The task and all later ones wait, for a limited time, while it is blocked. Any thread. */
+    void execute(Runnable task, @Nullable BooleanSupplier blocked) {
+        loop.execute(new Request(task, blocked));
+    }
+
+    private boolean mustWait(Request request) {
+        if (request.blocked == null) {
+            return false;
+        }
+        if (!request.blocked.getAsBoolean()) {
+            waitedMillis = 0;
+            return false;
+        }
+        if (waitedMillis >= WAIT_MILLIS_MAX) {
+            return false;
+        }
+        if (!stalled) {
+            stalled = true;
+            stalledInboxes.incrementAndGet();
+        }
+        polling = true;
+        loop.schedule(
+                POLL_MILLIS,
+                () -> {
+                    polling = false;
+                    waitedMillis += POLL_MILLIS;
+                    drain();
+                });
+        return true;
     }
 
     /** True while QoS 0 messages must be dropped instead of held. Any thread. */
@@ -72,7 +119,7 @@ final class ShardInbox implements Executor {
     }
 
     private void drainLater() {
-        if (!holding && !held.isEmpty()) {
+        if (!holding && !polling && !held.isEmpty()) {
             loop.execute(this::drain);
         }
     }
@@ -88,8 +135,15 @@ final class ShardInbox implements Executor {
     }
 
     private void runOldest() {
-        if (!holding && !held.isEmpty()) {
-            held.remove().run();
+        if (holding || polling || held.isEmpty() || mustWait(held.element())) {
+            return;
         }
+        Request oldest = held.remove();
+        if (stalled && held.isEmpty()) {
+            stalled = false;
+            full = false;
+            stalledInboxes.decrementAndGet();
+        }
+        oldest.task.run();
     }
 }

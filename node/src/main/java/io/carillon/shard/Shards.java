@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class Shards implements SessionOwner, RetainedSource {
     private final ReplicatedLog<ShardRecord> log;
     private final Shard[] shards;
+    private final AtomicInteger stalledInboxes = new AtomicInteger();
 
     /** Those of one loop stand together: a search goes through them without a wake-up. */
     private final List<Integer> all;
@@ -139,7 +141,8 @@ public final class Shards implements SessionOwner, RetainedSource {
                                     () -> shards.watcher,
                                     everywhere,
                                     settings,
-                                    metrics));
+                                    metrics),
+                            shards.stalledInboxes);
         }
         return shards;
     }
@@ -301,7 +304,9 @@ public final class Shards implements SessionOwner, RetainedSource {
     public void enqueue(
             int number, Publication publication, Targets targets, @Nullable Receipt receipt) {
         shards[number].post(
-                receipt, leader -> leader.intake().enqueue(publication, targets, receipt));
+                publication.message(),
+                receipt,
+                leader -> leader.intake().enqueue(publication, targets, receipt));
     }
 
     /**
@@ -315,7 +320,10 @@ public final class Shards implements SessionOwner, RetainedSource {
             metrics.refused.increment();
             return;
         }
-        shards[number].post(receipt, leader -> leader.intake().receive(shardMessage, receipt));
+        shards[number].post(
+                shardMessage.publication().message(),
+                receipt,
+                leader -> leader.intake().receive(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */
@@ -395,7 +403,7 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     @Override
     public boolean congested() {
-        return log.congested();
+        return log.congested() || stalledInboxes.get() > 0;
     }
 
     private Shard of(String key) {

@@ -71,6 +71,17 @@ class RowsFuzzTest {
                         seed(
                                 BROADCAST,
                                 new BroadcastRow(
+                                                2,
+                                                MESSAGE,
+                                                QoS.AT_LEAST_ONCE,
+                                                false,
+                                                null,
+                                                Set.of(),
+                                                new PinnedMessage(7, 2, 4_096))
+                                        .encode()),
+                        seed(
+                                BROADCAST,
+                                new BroadcastRow(
                                                 1,
                                                 MESSAGE,
                                                 QoS.AT_LEAST_ONCE,

@@ -2,6 +2,8 @@ package io.carillon.shard;
 
 import static io.carillon.mqtt.packet.QoS.AT_LEAST_ONCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.ReasonCode;
@@ -104,6 +106,36 @@ class BroadcastBacklogTest {
     }
 
     @Test
+    void aBurstForManyShardsWaitsForTheLog() {
+        node = TestNode.start(4, SETTINGS);
+        evict("all", 16);
+        List<TestReceipt> receipts = burst("backend", 1, 40, 256 << 10);
+        TestClient newcomer = TestClient.ask(node, "newcomer", TestClient.Options.DURABLE);
+        node.runWithoutSync();
+        assertTrue(node.shards.congested());
+        assertFalse(node.log.full());
+
+        node.advanceSeconds(10);
+        assertEquals(40, stored(receipts));
+        assertNotNull(newcomer.channel.attached);
+        assertFalse(node.shards.congested());
+        assertReceived(16, 40);
+    }
+
+    @Test
+    void aStuckLogEndsTheWait() {
+        node = TestNode.start(4, SETTINGS);
+        evict("all", 16);
+        burst("backend", 1, 16, 256 << 10);
+        TestClient clean = TestClient.ask(node, "clean", TestClient.Options.TRANSIENT);
+        for (int millis = 0; millis < 5_100; millis++) {
+            node.clock.advanceMillis(1);
+            node.runWithoutSync();
+        }
+        assertNotNull(clean.channel.attached);
+    }
+
+    @Test
     void belowFeatureLevel3ABroadcastPinsNoBlock() {
         node =
                 TestNode.start(
@@ -128,6 +160,14 @@ class BroadcastBacklogTest {
         List<TestReceipt> flood = burst("backend", 1, 600, 1);
         List<TestReceipt> api = burst("$token/shop", 0, 10, 1);
         node.runUntilAnswered(burst("other", 2, 1, 1).getFirst());
+        node.runUntilAnswered(
+                node.publish(
+                        new Publication(
+                                        TestNode.message("all", "will"),
+                                        AT_LEAST_ONCE,
+                                        false,
+                                        "backend")
+                                .from(Publication.Source.BROKER)));
         long acknowledged = stored(flood);
         assertTrue(acknowledged < 590, "acknowledged: " + acknowledged);
         assertEquals(1, stored(api));
@@ -141,7 +181,7 @@ class BroadcastBacklogTest {
 
         node.advanceSeconds(5);
         assertEquals(600, stored(flood));
-        assertEquals(300 * 611, node.metrics.queuedMessages.get());
+        assertEquals(300 * 612, node.metrics.queuedMessages.get());
     }
 
     @Test

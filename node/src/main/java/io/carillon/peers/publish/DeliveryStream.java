@@ -30,7 +30,6 @@ final class DeliveryStream {
     private volatile State state;
     private long leaderlessMillis;
     private final AtomicLong bytes = new AtomicLong();
-    private long deliveries;
 
     private @Nullable NodeId leader;
     private int holds;
@@ -120,16 +119,17 @@ final class DeliveryStream {
     }
 
     private void enter(State next) {
-        budget.add(state, -deliveries, -bytes.get());
-        budget.add(next, deliveries, bytes.get());
+        for (PendingDelivery each = oldest; each != null; each = each.next) {
+            budget.add(state, -1, each.charge(state, -1));
+            budget.add(next, 1, each.charge(next, 1));
+        }
         state = next;
     }
 
     private void count(int sign, PendingDelivery delivery) {
         long change = (long) sign * delivery.bytes();
-        deliveries += sign;
         bytes.lazySet(bytes.get() + change);
-        budget.add(state, sign, change);
+        budget.add(state, sign, delivery.charge(state, sign));
     }
 
     /** Pauses until as many calls of {@link #release}. */

@@ -9,6 +9,8 @@ import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage.Purpose;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,15 @@ final class PendingDelivery {
 
     private boolean sent;
     private boolean done;
+
+    /** Shared by the deliveries of a message for many shards; else null. */
+    private @Nullable Copies copies;
+
+    /** How many deliveries of one message are in streams of each state. */
+    static final class Copies {
+        private final Map<DeliveryStream.State, Integer> counts =
+                new EnumMap<>(DeliveryStream.State.class);
+    }
 
     // Its neighbours in its stream, while it is not answered.
     @Nullable PendingDelivery previous;
@@ -74,6 +85,22 @@ final class PendingDelivery {
 
     int bytes() {
         return OVERHEAD_BYTES + publication.message().bytes();
+    }
+
+    PendingDelivery sharing(@Nullable Copies shared) {
+        copies = shared;
+        return this;
+    }
+
+    /**
+     * Enters (1) or leaves (-1) a state's budget; returns the change in bytes. A shared message
+     * counts once.
+     */
+    long charge(DeliveryStream.State state, int sign) {
+        boolean alone =
+                copies == null
+                        || copies.counts.merge(state, sign, Integer::sum) == Math.max(sign, 0);
+        return (long) sign * (alone ? bytes() : OVERHEAD_BYTES);
     }
 
     long number() {

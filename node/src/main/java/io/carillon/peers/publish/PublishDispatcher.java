@@ -259,10 +259,17 @@ public final class PublishDispatcher implements ShardDelivery {
             return;
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
+        // Shards of older releases rely on the backpressure that counting every copy causes.
+        PendingDelivery.Copies copies =
+                whole != null && match.length > 2 && shards.features().atLevel3()
+                        ? new PendingDelivery.Copies()
+                        : null;
         for (LoopTargets each : match) {
             DeliveryStream stream = matchStream(publication, each, match);
             if (stream != null) {
-                submit(publication, stream, MATCHING, shareOf(parts));
+                submit(
+                        new PendingDelivery(publication, stream, MATCHING, shareOf(parts))
+                                .sharing(copies));
             }
         }
         for (Target member : members) {
@@ -336,11 +343,16 @@ public final class PublishDispatcher implements ShardDelivery {
             DeliveryStream stream,
             Purpose purpose,
             @Nullable Receipt share) {
-        if (!sender.submit(new PendingDelivery(publication, stream, purpose, share))) {
+        submit(new PendingDelivery(publication, stream, purpose, share));
+    }
+
+    private void submit(PendingDelivery delivery) {
+        if (!sender.submit(delivery)) {
+            Publication publication = delivery.publication();
             dropped.increment();
             String topic = publication.message().topic().name();
             long now = System.currentTimeMillis();
-            lost.computeIfAbsent(stream.shard(), _ -> new DropHistory())
+            lost.computeIfAbsent(delivery.stream().shard(), _ -> new DropHistory())
                     .add(topic, publication.qos(), DropRecord.Reason.NO_LEADER, now);
         }
     }

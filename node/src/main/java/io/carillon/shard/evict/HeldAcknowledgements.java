@@ -41,7 +41,7 @@ final class HeldAcknowledgements {
 
     /** False for the broker's own messages, such as wills: unrelated ones wait behind them. */
     static boolean appliesTo(Publication publication) {
-        return isConnected(publication) || publication.sequence() == null;
+        return publication.source() == Publication.Source.PUBLISHER;
     }
 
     private static boolean isConnected(Publication publication) {
