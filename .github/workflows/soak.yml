@@ -69,9 +69,9 @@ jobs:
         working-directory: helm/e2e
       - run: |
           docker build -f docker/Dockerfile -t carillon:current .
-          git archive d6ec48ce | docker build -f docker/Dockerfile -t carillon:d6ec48ce -
+          git archive 5675f2ef | docker build -f docker/Dockerfile -t carillon:5675f2ef -
           kind create cluster --wait 5m
-          kind load docker-image carillon:current carillon:d6ec48ce
+          kind load docker-image carillon:current carillon:5675f2ef
           kubectl --context kind-kind patch storageclass standard -p '{"allowVolumeExpansion": true}'
       - run: .ci/soak helm
         env:

@@ -25,6 +25,7 @@ import io.carillon.check.nemesis.FaultTarget;
 import io.carillon.check.nemesis.Nemesis;
 import io.carillon.check.nemesis.NodesTarget;
 import io.carillon.check.nemesis.Schedule;
+import io.carillon.check.overflow.OverflowWorkload;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
 import io.carillon.nodes.WorkFolder;
@@ -65,6 +66,10 @@ final class Check {
 
     private @Nullable SinkService sink;
     private @Nullable AccessAdmin accessAdmin;
+    private boolean smallQueues;
+
+    /** Where the nodes reach this process. */
+    private String ownAddress = "127.0.0.1";
 
     /** Tells this run's topics from those that are on a broker already. */
     private final String run =
@@ -116,8 +121,11 @@ final class Check {
         Path folder = options.work.resolve("nodes");
         // In a network of their own the clients come from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
+        if (lan != null) {
+            ownAddress = lan.ownAddress();
+        }
         if (options.sink) {
-            sink = new SinkService(lan == null ? "127.0.0.1" : lan.ownAddress(), run);
+            sink = new SinkService(ownAddress, run);
             settings.addAll(sink.settings());
         }
         if (options.presence) {
@@ -126,7 +134,13 @@ final class Check {
         if (options.workQueue) {
             settings.addAll(WorkQueueWorkload.settings(run));
         }
-        if (!options.noRevocations) {
+        smallQueues = !options.noSmallQueues && options.reachesFeatureLevel3();
+        if (smallQueues) {
+            settings.addAll(OverflowWorkload.SETTINGS);
+        } else if (!options.noSmallQueues) {
+            log("running without small queues: they need feature level 3");
+        }
+        if (!options.noRevocations || smallQueues) {
             accessAdmin = new AccessAdmin(options.work);
             settings.addAll(accessAdmin.settings());
         }
@@ -190,27 +204,47 @@ final class Check {
                     PROGRESS_SECONDS,
                     PROGRESS_SECONDS,
                     TimeUnit.SECONDS);
-            load.startTraffic();
+
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
-            try (AccessWorkload access =
-                    accessAdmin == null
-                            ? null
-                            : AccessWorkload.start(context, accessAdmin, Check::log)) {
-                injectFaults(context, target);
-                if (access != null) {
-                    access.finish();
+            boolean queuesDeleted;
+            try (OverflowWorkload overflow =
+                    smallQueues && accessAdmin != null
+                            ? new OverflowWorkload(context, load, accessAdmin, ownAddress)
+                            : null) {
+                if (overflow != null) {
+                    // A clock that is hours ahead would postpone delayed messages beyond the run.
+                    overflow.start(
+                            !options.enabled.contains(Requirement.CLOCKS), GATHER_MILLIS_MAX);
                 }
-                settle(context, plans, load, fleet, settleMillis);
-                if (access != null) {
-                    access.settle(settleMillis);
+                load.startTraffic();
+                try (AccessWorkload access =
+                        accessAdmin == null || options.noRevocations
+                                ? null
+                                : AccessWorkload.start(context, accessAdmin, Check::log)) {
+                    injectFaults(context, target);
+                    if (overflow != null) {
+                        overflow.stopTraffic();
+                    }
+                    if (access != null) {
+                        access.finish();
+                    }
+                    settle(context, plans, load, fleet, settleMillis);
+                    if (access != null) {
+                        access.settle(settleMillis);
+                    }
                 }
+                queuesDeleted = overflow == null || cleanUp(() -> overflow.finish(settleMillis));
             }
             if (presence != null) {
                 presence.settle(settleMillis);
             }
             load.end();
-            boolean fleetDeleted = fleet == null || delete(fleet);
-            boolean deleted = usage != null && fleetDeleted && deleteSessions(context, plans);
+            boolean fleetDeleted = fleet == null || cleanUp(fleet::delete);
+            boolean deleted =
+                    usage != null
+                            && fleetDeleted
+                            && queuesDeleted
+                            && deleteSessions(context, plans);
             if (workers
                     != null) { // last, because deleting retained messages publishes to their queue
                 workers.finish(load, settleMillis);
@@ -267,10 +301,14 @@ final class Check {
         return fleet;
     }
 
+    private interface Cleanup {
+        void run() throws InterruptedException;
+    }
+
     /** A failure here must not cost the verdict on the run. */
-    private static boolean delete(Fleet fleet) throws InterruptedException {
+    private static boolean cleanUp(Cleanup cleanup) throws InterruptedException {
         try {
-            fleet.delete();
+            cleanup.run();
             return true;
         } catch (HarnessException e) {
             log("skipping the check for leaks: " + e.getMessage());

@@ -174,6 +174,7 @@ public final class CheckMain implements Callable<Integer> {
         settings.put("fleetRate", options.fleet.rate());
         settings.put("busyMachine", options.busyMachine);
         settings.put("noRevocations", options.noRevocations);
+        settings.put("noSmallQueues", options.noSmallQueues);
         settings.put("set", options.settings);
         settings.put("carillon", options.program.toString());
         Path other = options.otherProgram;

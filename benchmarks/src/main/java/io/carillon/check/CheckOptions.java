@@ -5,6 +5,7 @@ import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
+import io.carillon.testing.Commands;
 import io.carillon.testing.HarnessException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -117,6 +118,11 @@ final class CheckOptions {
             description = "does not revoke users and ACL rules during the run")
     boolean noRevocations;
 
+    @Option(
+            names = "--no-small-queues",
+            description = "runs without full queues, delayed messages and dead letters")
+    boolean noSmallQueues;
+
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
@@ -226,6 +232,22 @@ final class CheckOptions {
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
                 "--picture takes a name that ends with .svg or .png");
+    }
+
+    /** The promises for full queues hold from feature level 3 on. Asks the nodes' programs. */
+    boolean reachesFeatureLevel3() {
+        return settings.stream().noneMatch(each -> each.matches("node\\.initialFeatureLevel=[12]"))
+                && supportsLevel3(program)
+                && (otherProgram == null || supportsLevel3(otherProgram));
+    }
+
+    private static boolean supportsLevel3(Path launcher) {
+        return Commands.attempt(
+                        launcher.toString(),
+                        "--print-config",
+                        "--set",
+                        "node.initialFeatureLevel=3")
+                .isEmpty();
     }
 
     /** True if a fault of one node must leave the clients of the other nodes connected. */

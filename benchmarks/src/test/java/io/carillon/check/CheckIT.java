@@ -1,8 +1,10 @@
 package io.carillon.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A short run on a cluster: what was acknowledged is kept whatever happens to the nodes. */
-@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(CheckIT.FIRST)
 final class CheckIT {
@@ -20,17 +21,35 @@ final class CheckIT {
     static final int FIRST = 0;
 
     private static final String OPTIONS =
-            "--nodes 3 --seconds 60 --rate 100 --settle 120 --seed 20261122"
-                    + " --faults all --network --disks --fleet 60 --busy-machine";
+            "--nodes 3 --rate 100 --settle 120 --seed 20261122 --fleet 60 --busy-machine ";
 
     /** Kept if it fails: the history and the logs of the nodes are in it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     @Test
-    void threeNodesKeepTheirPromises() throws Exception {
-        CheckProgram.requireRootFor(OPTIONS);
-        CheckProgram.Ended ended = CheckProgram.run(folder, OPTIONS);
+    @Tag("cluster")
+    void threeNodesKeepTheirPromisesWithFullQueues() throws Exception {
+        String report = check(OPTIONS + "--seconds 40 --faults kill,restart");
+        for (String limitHit :
+                List.of(
+                        "work-queue .* [1-9]\\d* rejected .* [1-9]\\d* dead letters",
+                        "sink .* [1-9]\\d* rejected .*",
+                        "session .* [1-9]\\d* rejected .*",
+                        "full queues: what a queue rejected .* kept")) {
+            assertTrue(report.lines().anyMatch(line -> line.matches(limitHit)), limitHit);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void threeNodesKeepTheirPromisesUnderAllFaults() throws Exception {
+        check(OPTIONS + "--seconds 60 --faults all --network --disks");
+    }
+
+    private String check(String options) throws Exception {
+        CheckProgram.requireRootFor(options);
+        CheckProgram.Ended ended = CheckProgram.run(folder, options);
         System.out.println(ended.output());
         assertEquals(0, ended.exit(), ended.output());
         assertEquals(
@@ -40,5 +59,6 @@ final class CheckIT {
                         .filter(line -> line.matches("revoked access .* kept"))
                         .count(),
                 ended.output());
+        return ended.output();
     }
 }

@@ -73,6 +73,15 @@ record Archive(Release release, int nodes) {
                 file(".made"), stopped.storedAt() + " by release " + release.commit() + "\n");
     }
 
+    /** The cluster backup that was taken just before these nodes were killed. */
+    Path backup() {
+        return file("-backup.zip").toAbsolutePath();
+    }
+
+    boolean hasBackup() {
+        return nodes > 1 && release.compareTo(Release.THIRD) >= 0;
+    }
+
     private Path file(String ending) {
         return folder(release).resolve("nodes-" + nodes + ending);
     }

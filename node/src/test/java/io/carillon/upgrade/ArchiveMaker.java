@@ -34,16 +34,20 @@ final class ArchiveMaker {
     private static void make(Archive archive, Path folder) throws IOException {
         try (Nodes nodes = archive.begin(folder)) {
             nodes.launch();
-            nodes.use(Nodes::awaitReady);
+            nodes.use(Nodes::awaitCalm);
             for (Part part : archive.parts()) {
                 nodes.use(part::store);
             }
             // What was stored before a start is in tables then, and what comes now in the log.
             nodes.kill();
             nodes.launch();
-            nodes.use(Nodes::awaitReady);
+            nodes.use(Nodes::awaitCalm);
             for (Part part : archive.parts()) {
                 nodes.use(part::storeConnected);
+            }
+            if (archive.hasBackup()) {
+                Files.deleteIfExists(archive.backup());
+                nodes.command("cluster backup", archive.backup().toString());
             }
             nodes.kill();
             archive.pack(nodes);

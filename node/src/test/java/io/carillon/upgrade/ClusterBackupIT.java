@@ -1,5 +1,7 @@
 package io.carillon.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Release;
 import io.carillon.testing.WithOwnNodes;
@@ -11,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every kind of stored state survives a backup and a restore into another topology. */
 @WithOwnNodes
@@ -22,15 +26,36 @@ final class ClusterBackupIT {
     @Test
     void fiveNodesWith16ShardsRestoreWholeOntoThreeWith64() throws IOException {
         String file = folder.resolve("backup.zip").toString();
-        Nodes five = new Archive(Release.SECOND, 5).begin(folder);
+        Nodes five = new Archive(Release.latest(), 5).begin(folder);
         try (five) {
             five.use(nodes -> storeAndBackUp(nodes, file));
         }
         five.cluster().nodes().forEach(ClusterNode::loseDisk);
 
         try (Nodes three =
-                new Nodes(five.folder(), new Archive(Release.SECOND, 3), five.storedAt(), true)) {
+                new Nodes(five.folder(), new Archive(Release.latest(), 3), five.storedAt(), true)) {
             three.use(nodes -> restoreAndFind(nodes, file));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {16, 5})
+    void aReleasesBackupRestoresWholeAtItsFeatureLevel(int shards) throws IOException {
+        Archive archive = new Archive(Release.THIRD, 3);
+        Nodes lost = archive.unpack(folder);
+        try (lost) {
+            lost.cluster().nodes().forEach(ClusterNode::loseDisk);
+        }
+        try (Nodes nodes =
+                new Nodes(lost.folder(), new Archive(Release.THIRD, 1), lost.storedAt(), true)) {
+            nodes.node(0).configure(List.of("cluster.shards=" + shards));
+            nodes.node(0).command("--restore", archive.backup().toString());
+            nodes.launch();
+            nodes.use(Nodes::awaitReady);
+            assertEquals(2, nodes.node(0).metric("carillon_feature_level"));
+            for (Part part : archive.parts()) {
+                nodes.use(part::find);
+            }
         }
     }
 
@@ -52,6 +77,7 @@ final class ClusterBackupIT {
         nodes.launch();
         nodes.awaitReady();
         carillonctl(nodes).expect("192 of 192 replicas in sync", "cluster", "sync");
+        nodes.awaitCalm();
         for (Part part : Part.ALL) {
             part.find(nodes);
         }

@@ -20,47 +20,90 @@ import io.carillon.testing.cluster.ClusterNode;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Upgrades the data of the last release without feature levels, rolls back, and finalizes. */
+/** Upgrades the data of earlier releases, rolls back, and finalizes. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
 @Tag("programs")
 final class FinalizeIT {
     private static final String ADDED = "added-while-mixed";
 
-    private final Path older = Release.SECOND.distribution().resolve("bin/carillon");
-    private final Archive standalone = new Archive(Release.SECOND, 1);
-
     @TempDir Path folder;
 
-    @Test
-    void aStandaloneNodeKeepsAllItsData() throws IOException {
+    private static Path program(Release release) {
+        return release.distribution().resolve("bin/carillon");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD"})
+    void aStandaloneNodeKeepsAllItsData(Release release) throws IOException {
+        Archive standalone = new Archive(release, 1);
         try (Nodes nodes = standalone.unpack(folder)) {
             nodes.launch();
             nodes.use(Nodes::awaitReady);
-            nodes.use(FinalizeIT::finalizeUpgrade);
+            nodes.use(_ -> finalizeUpgrade(nodes, release));
             for (Part part : standalone.parts()) {
                 nodes.use(part::find);
             }
-            assertDataIsRefused(nodes.node(0));
+            assertDataIsRefused(nodes.node(0), program(Release.latest()));
+        }
+    }
+
+    @Test
+    void theLastReleaseFindsAllThatWasStoredBeforeFinalize() throws IOException {
+        Archive standalone = new Archive(Release.THIRD, 1);
+        Nodes upgraded = standalone.begin(folder);
+        try (upgraded) {
+            upgraded.node(0).configure(List.of("node.initialFeatureLevel=2"));
+            upgraded.launch();
+            upgraded.use(Nodes::awaitReady);
+            for (Part part : standalone.parts()) {
+                upgraded.use(part::store);
+            }
+            for (Part part : standalone.parts()) {
+                upgraded.use(part::storeConnected);
+            }
+            upgraded.kill();
+        }
+        try (Nodes nodes = new Nodes(upgraded.folder(), standalone, upgraded.storedAt(), true)) {
+            nodes.node(0).exchangeProgram(program(Release.THIRD));
+            nodes.launch();
+            nodes.use(Nodes::awaitReady);
+            for (Part part : standalone.parts()) {
+                nodes.use(part::find);
+            }
         }
     }
 
     @Test
     @Tag("cluster")
-    void aClusterKeepsUsersBansAndSinkPositions() throws IOException {
-        try (Nodes nodes = new Archive(Release.SECOND, 3).unpack(folder)) {
-            nodes.node(2).exchangeProgram(older);
-            nodes.launch();
-            nodes.use(this::rollBackAndForth);
+    void aClusterAtLevel2KeepsItsState() throws IOException {
+        upgradeCluster(Release.THIRD);
+    }
+
+    @Test
+    @Tag("soak")
+    void aClusterAtLevel1KeepsItsState() throws IOException {
+        upgradeCluster(Release.SECOND);
+    }
+
+    private void upgradeCluster(Release release) throws IOException {
+        try (Nodes nodes = new Archive(release, 3).unpack(folder)) {
+            nodes.use(_ -> rollBackAndForth(nodes, release));
         }
     }
 
-    private void rollBackAndForth(Nodes nodes) throws IOException {
+    private static void rollBackAndForth(Nodes nodes, Release release) throws IOException {
+        Path older = program(release);
+        nodes.node(2).exchangeProgram(older);
+        nodes.launch();
         nodes.awaitCalm();
         SinkBacklogs.findDelivered(nodes, SinkBacklogs.PARALLEL);
         try (AdminCalls upgraded = AdminCalls.of(nodes.node(0))) {
@@ -94,7 +137,7 @@ final class FinalizeIT {
 
         nodes.restart(2, BrokerProcess.LAUNCHER);
         nodes.restart(0, BrokerProcess.LAUNCHER);
-        finalizeUpgrade(nodes);
+        finalizeUpgrade(nodes, release);
         findOnEveryNode(nodes);
         nodes.ask(
                 admin ->
@@ -107,13 +150,25 @@ final class FinalizeIT {
         new Bans().find(nodes);
         new Logins().find(nodes);
         SinkBacklogs.findPaused(nodes);
+        if (release == Release.THIRD) {
+            nodes.awaitCalm();
+            for (Part part :
+                    List.of(
+                            new ManagedSink(),
+                            new WorkQueueJobs(),
+                            new FullSink(),
+                            new DelayedPublishes(),
+                            new EvictedFleet())) {
+                part.find(nodes);
+            }
+        }
 
         ClusterNode late = nodes.node(2);
-        assertDataIsRefused(late);
+        assertDataIsRefused(late, older);
         late.loseDisk();
         late.launch();
         late.awaitOutput("the cluster is finalized");
-        nodes.node(0).awaitOutput("does not support the cluster's feature level 2");
+        nodes.node(0).awaitOutput("does not support the cluster's feature level 3");
         late.awaitUnready();
         nodes.node(0).awaitReady();
     }
@@ -129,10 +184,11 @@ final class FinalizeIT {
         SinkBacklogs.findPositionsUnchanged(nodes);
     }
 
-    private static void finalizeUpgrade(Nodes nodes) {
-        assertEquals(1, nodes.node(0).metric("carillon_feature_level"));
+    private static void finalizeUpgrade(Nodes nodes, Release from) {
+        int level = from == Release.SECOND ? 1 : 2;
+        assertEquals(level, nodes.node(0).metric("carillon_feature_level"));
         assertEquals(
-                2,
+                3,
                 nodes.ask(
                                 admin ->
                                         admin.cluster()
@@ -141,18 +197,22 @@ final class FinalizeIT {
                                                                 .getDefaultInstance()))
                         .getFeatureLevel());
         for (int node = 0; node < nodes.dataDirs().size(); node++) {
-            nodes.node(node).awaitOutput("bans to the metadata store");
-            assertEquals(2, nodes.node(node).metric("carillon_feature_level"));
+            nodes.node(node)
+                    .awaitOutput(
+                            level == 1
+                                    ? "bans to the metadata store"
+                                    : "the feature level is now 3");
+            assertEquals(3, nodes.node(node).metric("carillon_feature_level"));
         }
     }
 
-    private void assertDataIsRefused(ClusterNode node) {
+    private static void assertDataIsRefused(ClusterNode node, Path older) {
         node.kill();
         node.exchangeProgram(older);
         node.launch();
         assertNotEquals(0, node.process().awaitExit());
         assertTrue(
-                node.output().contains("finalized at feature level 2 by a newer release"),
+                node.output().contains("finalized at feature level 3 by a newer release"),
                 node.output());
     }
 }

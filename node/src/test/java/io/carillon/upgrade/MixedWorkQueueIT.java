@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A work queue whose shard is led by a release without work queues loses nothing. */
 @WithOwnNodes
-@Tag("programs")
-@Tag("cluster")
+@Tag("soak")
 final class MixedWorkQueueIT {
     /** Enough that each node leads some. */
     private static final List<String> QUEUES =

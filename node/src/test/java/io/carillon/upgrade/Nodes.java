@@ -2,6 +2,7 @@ package io.carillon.upgrade;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.GetClientRequest;
@@ -9,6 +10,7 @@ import io.carillon.api.v1.ListClientsRequest;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawConnection;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -17,6 +19,7 @@ import io.carillon.testing.cluster.Loopback;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One node, or three that are a cluster, on data that they or an earlier release have stored, with
@@ -54,6 +58,7 @@ final class Nodes implements AutoCloseable {
         if (archive.parts().stream().anyMatch(SinkBacklogs.class::isInstance)) {
             settings.addAll(SinkBacklogs.settings(sinkTarget));
         }
+        archive.parts().forEach(part -> settings.addAll(part.settings()));
         List<Host> hosts = Loopback.hosts(archive.nodes());
         this.cluster = new Cluster(folder, hosts, settings);
     }
@@ -78,8 +83,12 @@ final class Nodes implements AutoCloseable {
         cluster.awaitReady();
     }
 
-    /** Waits until the shards are spread over the nodes, so that none changes its leader. */
+    /**
+     * Waits until all are ready and the shards are spread over them, so that none changes its
+     * leader.
+     */
     void awaitCalm() {
+        awaitReady();
         if (cluster.nodes().size() > 1) {
             cluster.awaitCalm();
         }
@@ -139,6 +148,10 @@ final class Nodes implements AutoCloseable {
         return cluster.nodes().stream().map(node -> folder.resolve(node.name())).toList();
     }
 
+    boolean isRestored() {
+        return dataDirs().stream().anyMatch(each -> Files.exists(each.resolve("db/restored-from")));
+    }
+
     Instant storedAt() {
         return storedAt;
     }
@@ -183,6 +196,37 @@ final class Nodes implements AutoCloseable {
                 .ignoreExceptionsMatching(
                         e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
                 .until(() -> question.apply(admin), _ -> true);
+    }
+
+    /** Publishes texts at QoS 1, on a connection of their own. */
+    void publish(String topic, String... payloads) throws IOException {
+        PacketClient publisher = connect(Login.ofOneConnection("publisher"));
+        publisher.publish(topic, payloads);
+        publisher.disconnect();
+    }
+
+    /**
+     * Runs {@code carillonctl}, which must succeed, and returns its output. Only {@code words} is
+     * split at spaces.
+     */
+    String command(String words, String... arguments) {
+        String output =
+                new Carillonctl(next().adminAddress(), folder)
+                        .run(
+                                Stream.concat(Stream.of(words.split(" ")), Stream.of(arguments))
+                                        .toArray(String[]::new));
+        assertTrue(output.endsWith("exit 0"), () -> words + ": " + output);
+        return output;
+    }
+
+    /** Repeats a command until its output contains the pattern. */
+    void awaitOutput(String pattern, String words) {
+        await(words)
+                .atMost(RawConnection.DEADLINE)
+                .untilAsserted(
+                        () ->
+                                new Carillonctl(next().adminAddress(), folder)
+                                        .expect(pattern, words.split(" ")));
     }
 
     /** What is known of a client. */

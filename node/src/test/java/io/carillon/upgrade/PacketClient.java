@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One connection of a client that stops in the middle of an exchange if it is told so. */
 final class PacketClient extends RawConnection {
@@ -57,6 +58,14 @@ final class PacketClient extends RawConnection {
                 List.of(ReasonCode.granted(options.maximumQos())), expect(Suback.class).reasons());
     }
 
+    /** Publishes texts at QoS 1. */
+    void publish(String topic, String... payloads) throws IOException {
+        publish(
+                Stream.of(payloads)
+                        .map(each -> Samples.plain(topic, each, QoS.AT_LEAST_ONCE))
+                        .toList());
+    }
+
     /** Publishes messages at once, and waits until all are acknowledged to the end. */
     void publish(List<Publish> messages) throws IOException {
         int open = 0;
@@ -81,6 +90,11 @@ final class PacketClient extends RawConnection {
                 case Packet other -> throw new AssertionError("not an acknowledgement: " + other);
             }
         }
+    }
+
+    void expectPayloads(String... payloads) throws IOException {
+        assertEquals(
+                List.of(payloads), receive(payloads.length).stream().map(Samples::text).toList());
     }
 
     /**

@@ -20,11 +20,24 @@ interface Part {
                     new RetainedMessages(),
                     new Wills(),
                     new BridgeQueue(),
-                    new SinkBacklogs());
+                    new SinkBacklogs(),
+                    new ManagedAccess(),
+                    new ManagedSink(),
+                    new ManagedBridge(),
+                    new WorkQueueJobs(),
+                    new FullSink(),
+                    new PresenceEvents(),
+                    new DelayedPublishes(),
+                    new EvictedFleet());
 
     /** The first release whose archives have it. */
     default Release since() {
         return Release.FIRST;
+    }
+
+    /** The configuration that it needs. */
+    default List<String> settings() {
+        return List.of();
     }
 
     /** What it is called in reports of tests. */

@@ -112,13 +112,13 @@ final class SinkBacklogs implements Part {
         return nodes.folder().resolve("sink-" + sink + ".records");
     }
 
-    private static List<String> awaitRecords(Nodes nodes, String sink, int count) {
+    static List<String> awaitRecords(Nodes nodes, String sink, int count) {
         return await(count + " records of sink " + sink)
                 .atMost(RawConnection.DEADLINE)
                 .until(() -> nodes.sinkTarget().records(sink), records -> records.size() >= count);
     }
 
-    private static void awaitSink(Nodes nodes, String name, Predicate<Sink> condition) {
+    static void awaitSink(Nodes nodes, String name, Predicate<Sink> condition) {
         ListSinksRequest request = ListSinksRequest.getDefaultInstance();
         await("the status of sink " + name)
                 .atMost(RawConnection.DEADLINE)

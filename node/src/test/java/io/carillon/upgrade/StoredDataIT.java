@@ -54,7 +54,8 @@ final class StoredDataIT {
 
     private void awaitReady() throws IOException {
         for (Nodes each : nodes.values()) {
-            each.use(Nodes::awaitReady);
+            // Workers and bridges get duplicates when a leader changes.
+            each.use(Nodes::awaitCalm);
         }
     }
 

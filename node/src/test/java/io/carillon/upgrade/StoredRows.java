@@ -9,7 +9,13 @@ import io.carillon.cluster.ownership.founding.BootstrapCodec;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.store.StoredReplica;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.record.BroadcastRow;
 import io.carillon.record.ChunkRows;
+import io.carillon.record.EvictedRow;
+import io.carillon.record.EvictedTotals;
+import io.carillon.record.PendingMessage;
+import io.carillon.record.PresenceRow;
+import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
@@ -100,7 +106,9 @@ public final class StoredRows implements AutoCloseable {
         return switch (space) {
             case "node", "cluster", "log" -> space + ": " + text(key, 0).replaceFirst("/.*", "/");
             case "raft" -> space + (key[0] == 0 ? ": of the node, " + key[1] : ": " + key[11]);
-            case "inbound" -> space + (isNewest(key) ? ": newest number" : "");
+            case "inbound" ->
+                    space + (isRefusal(key) ? ": refusal" : isNewest(key) ? ": newest number" : "");
+            case "counters" -> space + ": " + counterKind(key);
             default -> space;
         };
     }
@@ -127,8 +135,12 @@ public final class StoredRows implements AutoCloseable {
                             ChunkRows.decode(number(key, Long.BYTES), value, this::block));
             case "queue-states" -> ChunkRows.decodeState(value);
             case "messages" -> ChunkRows.decodeBlock(value);
-            case "references", "counters" -> Rows.decodeNumber(value);
-            case "inbound" -> isNewest(key) ? Rows.decodeNumber(value) : Rows.decodeInbound(value);
+            case "references" -> Rows.decodeNumber(value);
+            case "counters" -> decodeCounter(key, value);
+            case "inbound" ->
+                    isRefusal(key)
+                            ? RefusalRow.decode(value)
+                            : isNewest(key) ? Rows.decodeNumber(value) : Rows.decodeInbound(value);
             case "origins" -> Rows.decodeOrigin(value);
             case "retained" -> Rows.decodeRetained(value);
             case "retained-totals" -> Rows.decodeTotals(value);
@@ -138,6 +150,27 @@ public final class StoredRows implements AutoCloseable {
             case "retained-expiries", "log", "raft" -> value;
             default -> throw new AssertionError("say here how rows of " + space + " are read");
         };
+    }
+
+    /** The two letters after the shard: see EvictedKeys, FeatureKeys and MetadataLayout. */
+    private static String counterKind(byte[] key) {
+        return key.length < 4 ? "number" : new String(key, 2, 2, UTF_8);
+    }
+
+    private static Object decodeCounter(byte[] key, byte[] value) {
+        return switch (counterKind(key)) {
+            case "number" -> Rows.decodeNumber(value);
+            case "eb", "el" -> BroadcastRow.decode(value);
+            case "ec" -> EvictedRow.decode(value);
+            case "et" -> EvictedTotals.decode(value);
+            case "fd", "fo" -> PendingMessage.decode(value);
+            case "fp" -> PresenceRow.decode(value);
+            default -> value;
+        };
+    }
+
+    private static boolean isRefusal(byte[] key) {
+        return key.length == Long.BYTES + Integer.BYTES;
     }
 
     private List<Message> block(long number) {

@@ -1,6 +1,7 @@
 package io.carillon.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
@@ -17,7 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoredRowsTest {
     /** Of a node in memory, and of one that has not founded its cluster yet. */
     private static final Set<String> NOT_STORED =
-            Set.of("Message.arrival", "SessionRow.storedWill", "BootstrapStatus.hasData");
+            Set.of(
+                    "Message.arrival",
+                    "EvictedTotals.clockShiftMillis", // only after a clock jump
+                    "SessionRow.storedWill",
+                    "BootstrapStatus.hasData");
 
     private static final int SHARDS = 16;
 
@@ -33,6 +38,18 @@ final class StoredRowsTest {
             }
         }
         assertEquals(NOT_STORED, fields.silent(), Archive.ADVICE);
+    }
+
+    /** These exist only briefly, so an archive can miss them unnoticed. */
+    @Test
+    void pendingBroadcastsOutboxesAndRefusalsAreInAnArchive() throws IOException {
+        try (Nodes nodes = new Archive(Release.THIRD, 1).unpack(folder);
+                StoredRows rows = new StoredRows(nodes.dataDirs().getFirst())) {
+            Set<String> kinds = rows.kinds();
+            assertTrue(
+                    kinds.containsAll(Set.of("counters: eb", "counters: fo", "inbound: refusal")),
+                    kinds::toString);
+        }
     }
 
     /** Some shards had got their new voters when the node was killed, the others had not. */

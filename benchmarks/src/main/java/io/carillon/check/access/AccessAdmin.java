@@ -120,7 +120,7 @@ public final class AccessAdmin {
     }
 
     /** A channel per call: reconnect backoff would keep calls away from a restarted node. */
-    private <T> T call(InetAddress node, Function<Channel, T> call) {
+    public <T> T call(InetAddress node, Function<Channel, T> call) {
         Metadata headers = new Metadata();
         headers.put(
                 Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),

@@ -122,6 +122,11 @@ public final class CampaignMain implements Callable<Integer> {
         passOn("--work-queue", enabled);
     }
 
+    @Option(names = "--no-small-queues", description = "as for a single run")
+    void setNoSmallQueues(boolean enabled) {
+        passOn("--no-small-queues", enabled);
+    }
+
     @Option(names = "--settle", paramLabel = "SECONDS", description = "as for a single run")
     void setSettle(int seconds) {
         roundOptions.addAll(List.of("--settle", Integer.toString(seconds)));

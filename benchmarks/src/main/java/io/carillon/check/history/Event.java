@@ -189,6 +189,34 @@ public sealed interface Event {
     /** A worker of that queue acknowledged a message. */
     record Processed(long nanos, int message) implements Event {}
 
+    /** An event of a message to a small queue. These messages have their own numbering. */
+    sealed interface OfSmallQueue extends Event {
+        int message();
+    }
+
+    /** PUBLISH was sent, or retransmitted. */
+    record Offered(
+            long nanos, int message, SmallQueue queue, String client, int qos, boolean delayed)
+            implements OfSmallQueue {}
+
+    record OfferAcknowledged(long nanos, int message) implements OfSmallQueue {}
+
+    /**
+     * PUBACK or PUBREC came with an error.
+     *
+     * @param byQueue whether its Reason String names the small queue
+     */
+    record OfferRejected(long nanos, int message, String reason, boolean byQueue)
+            implements OfSmallQueue {}
+
+    /** The queue's consumer processed the message. */
+    record Consumed(long nanos, int message) implements OfSmallQueue {}
+
+    /** The bystander received the message; once for each QoS 2 exchange. */
+    record BystanderReceived(long nanos, int message, boolean dup) implements OfSmallQueue {}
+
+    record DeadLettersReplayed(long nanos, SmallQueue queue, long count) implements Event {}
+
     /** A presence event arrived. */
     record PresenceReported(long nanos, String client, long number, boolean connected)
             implements Event {

@@ -21,6 +21,7 @@ public final class Judge {
 
     private final Messages messages = new Messages();
     private final FaultIntervals faultIntervals = new FaultIntervals();
+    private final Offers offers = new Offers();
     private final Filters filters = new Filters();
     private final Timeline timeline = new Timeline(messages);
     private final List<Recovery> recoveries = new ArrayList<>();
@@ -47,6 +48,9 @@ public final class Judge {
         rule(RevocationRule::new);
         rule(PresenceRule::new);
         rule(findings -> new WorkQueueRule(messages, findings));
+        for (SmallQueueRule.Promise promise : SmallQueueRule.Promise.values()) {
+            rule(findings -> new SmallQueueRule(promise, offers, findings));
+        }
     }
 
     private void rule(Function<Findings, Rule> maker) {
@@ -77,6 +81,7 @@ public final class Judge {
     private void observe(Event event) {
         events.merge(event.getClass().getSimpleName(), 1L, Long::sum);
         messages.observe(event);
+        offers.observe(event);
         faultIntervals.observe(event);
         timeline.observe(event);
         recovered.observe(event);
@@ -107,7 +112,7 @@ public final class Judge {
                                                                         evidence.getOrDefault(
                                                                                 each, List.of())))
                                                 .toList())));
-        return new Verdict(decisions, events, List.copyOf(recoveries), timeline);
+        return new Verdict(decisions, events, List.copyOf(recoveries), timeline, offers.totals());
     }
 
     private static void show(Violation violation, Event event, List<String> lines) {

@@ -1,5 +1,6 @@
 package io.carillon.check.judge;
 
+import io.carillon.check.history.SmallQueue;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +13,21 @@ public record Verdict(
         List<Decision> decisions,
         Map<String, Long> events,
         List<Recovery> recoveries,
-        Timeline timeline) {
+        Timeline timeline,
+        List<QueueTotals> smallQueues) {
+    /**
+     * How many messages met the limits of a small queue.
+     *
+     * @param rejected with a reason code, which only MQTT 5.0 has
+     * @param retransmitted after a disconnect, which is how MQTT 3.1.1 rejects
+     */
+    public record QueueTotals(
+            SmallQueue queue,
+            long published,
+            long delayed,
+            long rejected,
+            long retransmitted,
+            long deadLetters) {}
 
     /**
      * The result for one promise.

@@ -26,6 +26,8 @@ public record Violation(
                 event.nanos() >= fromNanos - MARGIN_NANOS
                         && event.nanos() <= toNanos + MARGIN_NANOS;
         return switch (event) {
+            case Event.OfSmallQueue message -> messages.contains(Offers.key(message.message()));
+            case Event.DeadLettersReplayed _ -> false;
             case Event.OfMessage message -> messages.contains(message.message());
             // When a subscription began matters however long ago that was.
             case Event.Subscribed subscribed ->

@@ -31,7 +31,7 @@ public final class Brokers {
     }
 
     /** Any of those that are present; the first ones never leave. */
-    int pickRandom(RandomGenerator random) {
+    public int pickRandom(RandomGenerator random) {
         Object[] now = present.toArray();
         return (int) now[random.nextInt(now.length)];
     }

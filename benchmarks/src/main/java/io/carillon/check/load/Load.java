@@ -165,7 +165,8 @@ public final class Load {
         context.record(new Event.PhaseBegan(context.nanos(), phase));
     }
 
-    boolean await(BooleanSupplier condition, long millisMax) throws InterruptedException {
+    /** Polls a condition on the event loop; false if it does not hold in time. */
+    public boolean await(BooleanSupplier condition, long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         while (!onLoop(condition)) {
             if (System.nanoTime() > end) {

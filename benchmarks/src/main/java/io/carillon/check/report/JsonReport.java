@@ -27,6 +27,7 @@ public final class JsonReport {
         json.put("machine", Machine.here().json());
         json.put("events", verdict.events());
         json.put("promises", verdict.decisions().stream().map(JsonReport::decision).toList());
+        json.put("smallQueues", verdict.smallQueues().stream().map(JsonReport::totals).toList());
         json.put("faults", verdict.recoveries().stream().map(JsonReport::recovery).toList());
         json.put(
                 "spans",
@@ -51,6 +52,17 @@ public final class JsonReport {
         json.put("checked", decision.checked());
         json.put("violations", decision.violations());
         json.put("first", decision.first().stream().map(JsonReport::evidence).toList());
+        return json;
+    }
+
+    private static Map<String, Object> totals(Verdict.QueueTotals totals) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("queue", totals.queue().label());
+        json.put("published", totals.published());
+        json.put("delayed", totals.delayed());
+        json.put("rejected", totals.rejected());
+        json.put("retransmitted", totals.retransmitted());
+        json.put("deadLetters", totals.deadLetters());
         return json;
     }
 

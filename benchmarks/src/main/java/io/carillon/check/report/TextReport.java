@@ -35,7 +35,27 @@ public final class TextReport {
                                 text.append('\n');
                             });
         }
-        return text.append(recoveries(verdict.recoveries())).toString();
+        return text.append(smallQueues(verdict.smallQueues()))
+                .append(recoveries(verdict.recoveries()))
+                .toString();
+    }
+
+    private static String smallQueues(List<Verdict.QueueTotals> queues) {
+        StringBuilder text =
+                new StringBuilder(queues.isEmpty() ? "" : "\nMessages to the small queues:\n");
+        for (Verdict.QueueTotals each : queues) {
+            text.append(
+                    String.format(
+                            Locale.ROOT,
+                            "%-10s %,7d published %,6d delayed %,6d rejected %,6d retransmitted %,6d dead letters%n",
+                            each.queue().label(),
+                            each.published(),
+                            each.delayed(),
+                            each.rejected(),
+                            each.retransmitted(),
+                            each.deadLetters()));
+        }
+        return text.toString();
     }
 
     private static String result(Verdict.Decision decision) {

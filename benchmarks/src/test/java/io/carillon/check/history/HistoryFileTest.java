@@ -37,6 +37,8 @@ class HistoryFileTest {
                         new Event.AccessRevoked(15, "u", Revocation.GROUP_RULE),
                         new Event.AccessProbed(16, 15, 0, "u", true, ProbeOutcome.DENIED),
                         new Event.ProbingEnded(16, 0),
+                        new Event.Offered(16, 0, SmallQueue.SINK, "a", 2, true),
+                        new Event.OfferRejected(16, 0, "QUOTA_EXCEEDED", true),
                         new Event.RetainedSeen(16, 0, "t/1", -1),
                         new Event.Ended(17, "a", 1, CloseReason.GOODBYE));
         Path file = folder.resolve("history.tsv.gz");

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /** The released builds, oldest first. */
 public enum Release {
     FIRST("9ac8a86e"),
-    SECOND("d6ec48ce");
+    SECOND("d6ec48ce"),
+    THIRD("5675f2ef");
 
     private final String commit;
 

@@ -1,0 +1,102 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.history.SmallQueue;
+import java.util.Set;
+
+/** Checks one promise for each message to a small queue. */
+final class SmallQueueRule implements Rule {
+    /** What holds although queues are full. */
+    enum Promise {
+        /** The run replays all dead letters, so they must arrive too. */
+        ARRIVES("full queues: what is acknowledged arrives"),
+        STAYS_REJECTED("full queues: what a queue rejected is not in it"),
+        ONCE("full queues: retries cause no duplicates"),
+        ANSWERED("full queues: each publisher gets its response");
+
+        private final String text;
+
+        Promise(String text) {
+            this.text = text;
+        }
+    }
+
+    private final Promise promise;
+    private final Offers offers;
+    private final Findings findings;
+    private long checked;
+
+    SmallQueueRule(Promise promise, Offers offers, Findings findings) {
+        this.promise = promise;
+        this.offers = offers;
+        this.findings = findings;
+    }
+
+    @Override
+    public String promise() {
+        return promise.text;
+    }
+
+    @Override
+    public void observe(Event event) {
+        // Offers has all that the verdict needs.
+    }
+
+    @Override
+    public void end() {
+        for (Offers.Offer offer : offers.all()) {
+            switch (promise) {
+                case ARRIVES -> checkArrival(offer);
+                case STAYS_REJECTED -> checkRejection(offer);
+                case ONCE -> checkDuplicates(offer);
+                case ANSWERED ->
+                        check(offer.acknowledged || offer.rejected, offer, "got no response");
+            }
+        }
+    }
+
+    private void checkArrival(Offers.Offer offer) {
+        if (offer.acknowledged) {
+            check(offer.consumed > 0, offer, "was acknowledged, but never consumed");
+            check(offer.atBystander > 0, offer, "was acknowledged, but missed the bystander");
+        }
+    }
+
+    private void checkRejection(Offers.Offer offer) {
+        // Each transmission at QoS 1 is a new message, and an earlier one may have been stored.
+        if (offer.rejectedByQueue && (offer.first.qos() == 2 || offer.transmissions == 1)) {
+            check(offer.consumed == 0, offer, "was rejected, but consumed");
+        }
+    }
+
+    private void checkDuplicates(Offers.Offer offer) {
+        boolean exactlyOnce = offer.first.qos() == 2;
+        check(
+                exactlyOnce
+                        ? offer.atBystander <= 1
+                        : offer.atBystanderWithoutDup <= offer.transmissions,
+                offer,
+                "reached the bystander " + offer.atBystander + " times");
+        // Work queues and HTTP sinks deliver at least once.
+        if (exactlyOnce && offer.first.queue() == SmallQueue.SESSION) {
+            check(offer.consumed <= 1, offer, "was consumed " + offer.consumed + " times");
+        }
+    }
+
+    private void check(boolean holds, Offers.Offer offer, String otherwise) {
+        checked++;
+        if (!holds) {
+            findings.add(
+                    offer + " " + otherwise,
+                    Set.of(),
+                    Set.of(Offers.key(offer.first.message())),
+                    offer.first.nanos(),
+                    offer.lastNanos);
+        }
+    }
+
+    @Override
+    public long checked() {
+        return checked;
+    }
+}
