@@ -89,7 +89,7 @@ final class ArchitectureTest {
                             "node")
                     .whereLayer("session")
                     .mayOnlyBeAccessedByLayers(
-                            "shard", "delivery", "net", "peers", "admin", "node");
+                            "shard", "delivery", "sink", "net", "peers", "admin", "node");
 
     @ArchTest
     static final ArchRule NO_CYCLES =
@@ -326,7 +326,12 @@ final class ArchitectureTest {
                     .and(
                             onlyCallers(
                                     "StoredQueues.remove", "ClientEffects.left", "SessionCleanup."))
-                    .and(onlyCallers("StateReader.removal", "SessionCleanup."))
+                    .and(onlyCallers("StateReader.removal", "ShardContext.removeSession"))
+                    .and(
+                            onlyCallers(
+                                    "ShardContext.removeSession",
+                                    "SessionCleanup.",
+                                    "HoldingQueue."))
                     .and(onlyCallers("ClientEffects.left"))
                     .and(onlyCallers("Effects.left", "Outbox.leave"));
 

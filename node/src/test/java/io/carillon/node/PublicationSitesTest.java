@@ -1,0 +1,54 @@
+package io.carillon.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import io.carillon.admission.PublishEntry;
+import io.carillon.shard.api.Publication;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Only a {@link PublishEntry} creates publications, so none bypasses admission or the matrix. */
+@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
+final class PublicationSitesTest {
+    /** These copy or decode an admitted publication. */
+    private static final List<String> COPIERS =
+            List.of("Publication", "PublishingFields", "LoadedFanOut");
+
+    /** These delete a retained message, and route nothing. */
+    private static final List<String> DELETERS = List.of("RetainedSlices", "ImportReceipts");
+
+    private static List<String> creators(PublishEntry entry) {
+        return switch (entry) {
+            case CLIENT, MQTT_SN, BRIDGE -> List.of("PublishFlow", "ExactlyOncePublishes");
+            case API_TOKEN, API_ADMIN -> List.of("Publishing");
+            case IMPORT_RETAINED -> List.of("ImportDecoder");
+            case WILL_AT_CONNECT, WILL -> List.of("Wills");
+            case DELAYED, PRESENCE -> List.of("ShardOutbox");
+            case SPARKPLUG -> List.of("Router");
+            case SYS -> List.of("SysPublisher", "BridgeHostAdapter");
+            case DEAD_LETTER_TOPIC -> List.of("DeadLetters");
+            case HANDOVER -> List.of("HoldingQueue", "TransientSubscriber");
+            // These write to one queue, without the router.
+            case IMPORT_QUEUED, RETAINED_REPLAY, DEAD_LETTER_REPLAY -> List.of();
+        };
+    }
+
+    @ArchTest
+    static void onlyEntriesCreatePublications(JavaClasses classes) {
+        Set<String> allowed = new TreeSet<>(COPIERS);
+        allowed.addAll(DELETERS);
+        for (PublishEntry entry : PublishEntry.values()) {
+            allowed.addAll(creators(entry));
+        }
+        Set<String> found = new TreeSet<>();
+        classes.get(Publication.class).getConstructors().stream()
+                .flatMap(constructor -> constructor.getAccessesToSelf().stream())
+                .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+                .forEach(found::add);
+        assertEquals(allowed, found);
+    }
+}
