@@ -170,6 +170,10 @@ public enum Metric {
             COUNTER,
             "queue.entered",
             "Messages that entered a stored queue of any kind, including moved ones"),
+    QUEUE_WITHHELD(
+            COUNTER,
+            "queue.withheld",
+            "Messages that stayed queued because their client may not receive them"),
     QUEUE_MESSAGES(GAUGE, "queue.messages", "Backlog: messages queued for durable sessions"),
     QUEUE_BYTES(GAUGE, "queue.bytes", "Backlog: bytes queued for durable sessions"),
     QUEUE_OLDEST(

@@ -54,7 +54,6 @@ final class Counters {
                     Map.entry(Metric.DROPPED_POISON_TOPIC, NetCount.DROPPED_POISON_TOPIC),
                     Map.entry(Metric.DROPPED_TOO_LARGE, NetCount.DROPPED_TOO_LARGE),
                     Map.entry(Metric.DROPPED_SLOW_READER, NetCount.DROPPED_SLOW_READER),
-                    Map.entry(Metric.DROPPED_NOT_ALLOWED, NetCount.DROPPED_NOT_ALLOWED),
                     Map.entry(Metric.IN_FLIGHT_TRANSIENT, NetCount.IN_FLIGHT));
 
     private Counters() {}
@@ -84,6 +83,11 @@ final class Counters {
                                 deliveryLoops.count(NetCount.SHARED_REASSIGNED)
                                         + shards.sharedReassigned.sum())
                 .read(Metric.CLIENTS_CONNECTED, clients)
+                .read(
+                        Metric.DROPPED_NOT_ALLOWED,
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_NOT_ALLOWED)
+                                        + shards.queues.withheldDropped.sum())
                 .read(
                         Metric.DROPPED_QUEUE_FULL,
                         () ->
@@ -203,6 +207,7 @@ final class Counters {
 
     private static void shards(BrokerMetrics.Builder metrics, ShardMetrics shards) {
         metrics.read(Metric.SESSIONS, shards.sessions::get)
+                .read(Metric.QUEUE_WITHHELD, shards.queues.withheld::sum)
                 .read(Metric.QUEUE_ENTERED, shards.queues.entered::sum)
                 .read(Metric.SESSIONS_CONNECTED, shards.sessionsOnline::get)
                 .read(Metric.SESSIONS_EVICTED, shards.sessionsEvicted::get)

@@ -23,10 +23,12 @@ import io.carillon.peers.SessionMessage.ToClient;
 import io.carillon.record.DisconnectReason;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
+import io.carillon.session.NotSent;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
 import io.carillon.session.SessionCommand.Packets;
+import io.carillon.session.SessionCommand.Recheck;
 import io.carillon.session.SubscribeCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,10 @@ final class SessionFields {
     private static final int PRESENCE_REATTACH = 39;
     private static final int PRESENCE_DETACH = 40;
 
+    // From feature level 3 on.
+    private static final int RECHECK = 70;
+    private static final int PAUSED = 71;
+
     private static final int RETAIN = 4;
 
     private SessionFields() {}
@@ -76,7 +82,7 @@ final class SessionFields {
                     out.putNumber(attachment).putFlag(present).putFlag(durable);
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets);
-            case Detached _ -> {}
+            case Detached _, SessionMessage.Paused _ -> {}
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
             case AuditRequest(_, int shard) -> out.putNumber(shard);
@@ -99,7 +105,9 @@ final class SessionFields {
             case Reattach reattach -> reattach.address() == null ? REATTACH : PRESENCE_REATTACH;
             case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
             case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
-            case Command(_, Packets _) -> TO_SESSION;
+            case Command(_, Packets _), Command(_, NotSent _) -> TO_SESSION;
+            case Command(_, Recheck _) -> RECHECK;
+            case SessionMessage.Paused _ -> PAUSED;
             case Command(_, Flow _) -> FLOW;
             case Attached _ -> ATTACHED;
             case Refused _ -> REFUSED;
@@ -135,6 +143,8 @@ final class SessionFields {
             case DETACH, PRESENCE_DETACH -> new Command(connection, getDetach(kind, in));
             case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
+            case RECHECK -> new Command(connection, in.getFlag() ? Recheck.REWIND : Recheck.PAUSE);
+            case PAUSED -> new SessionMessage.Paused(connection);
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
@@ -213,6 +223,9 @@ final class SessionFields {
                             reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
             case Packets(var packets) -> PacketFields.put(out, packets);
+            case NotSent(var items) ->
+                    PacketFields.put(out, items.stream().map(NotSentPackets::encode).toList());
+            case Recheck step -> out.putFlag(step == Recheck.REWIND);
             case Flow(boolean congested) -> out.putFlag(congested);
         }
     }

@@ -83,6 +83,9 @@ public sealed interface SessionMessage extends PeerMessage {
         }
     }
 
+    /** Confirms {@link SessionCommand.Recheck#PAUSE}. */
+    record Paused(long connection) implements ToConnection {}
+
     /** That the connection has ended is durable. */
     record Detached(long connection) implements ToConnection {}
 

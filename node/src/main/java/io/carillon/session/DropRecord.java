@@ -27,6 +27,9 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
         SUBSCRIPTION_REFUSED("subscription-refused"),
         /** The client may no longer get messages of that topic. */
         NOT_ALLOWED("not-allowed"),
+
+        /** The same, but the message stays queued. */
+        WITHHELD("withheld"),
         /** The client keeps disconnecting on a control character in the topic. */
         POISON_TOPIC("poison-topic");
 

@@ -1,10 +1,7 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Puback;
-import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
@@ -215,12 +212,11 @@ public final class DurableSession {
 
     /** An acknowledgement of either direction. */
     public void acknowledge(Packet packet, Effects effects) {
-        switch (packet) {
-            case Puback puback -> outbox.puback(puback, effects);
-            case Pubrec pubrec -> outbox.pubrec(pubrec, effects);
-            case Pubcomp pubcomp -> outbox.pubcomp(pubcomp, effects);
-            case Pubrel pubrel -> inbound.pubrel(pubrel, effects);
-            default -> throw new IllegalArgumentException("not an acknowledgement: " + packet);
+        OutboxSender sender = outbox.sender();
+        if (packet instanceof Pubrel pubrel) {
+            inbound.pubrel(pubrel, effects);
+        } else if (sender != null) {
+            sender.acknowledge(packet, effects);
         }
     }
 }

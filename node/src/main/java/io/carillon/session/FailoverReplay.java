@@ -40,6 +40,7 @@ public final class FailoverReplay {
 
     private final ToSession session;
     private final boolean isNew;
+    private final int inflightMax;
     private final Unanswered unanswered = new Unanswered();
 
     /** What was sent to the client and is not done, by packet identifier. */
@@ -49,6 +50,9 @@ public final class FailoverReplay {
 
     /** What the client is done with, and the leader may not know since it is new. */
     private final Map<Integer, ReasonCode> doneBefore = new HashMap<>(0);
+
+    /** Once a message was withheld, a leader may send it before those that it repeats. */
+    private boolean reordered;
 
     /** The packet that is due next. */
     private enum Due {
@@ -80,6 +84,7 @@ public final class FailoverReplay {
     public FailoverReplay(ToSession session, boolean isNew, int inflightMax) {
         this.session = session;
         this.isNew = isNew;
+        this.inflightMax = inflightMax;
         this.done = new CompletedIds(inflightMax + Outbox.UNSETTLED_MAX);
     }
 
@@ -121,6 +126,18 @@ public final class FailoverReplay {
         return exchange.current;
     }
 
+    /** A message did not go to the client. The next leader may offer it again. */
+    public void notSent(NotSent.Item item) {
+        sent.remove(item.packetId());
+        done.add(0, ReasonCode.SUCCESS); // ages the identifiers, which come round again
+        reordered |= item.cause() == NotSent.Cause.NOT_AUTHORIZED;
+    }
+
+    /** True if the last message does not fit beside those of an earlier leader [MQTT-3.3.4-9]. */
+    public boolean exceedsWindow() {
+        return reordered && sent.size() > inflightMax;
+    }
+
     private boolean received(int packetId) {
         Sent exchange = sent.get(packetId);
         if (exchange == null || exchange.due == Due.PUBACK) {
@@ -149,7 +166,9 @@ public final class FailoverReplay {
 
     private @Nullable Publish publish(Publish packet) {
         int packetId = packet.packetId();
-        if (!packet.dup()) {
+        if (!packet.dup() && reordered) {
+            doneBefore.remove(packetId);
+        } else if (!packet.dup()) {
             doneBefore.clear(); // all that may have been sent before comes first
         } else if (isKnown(packet)) {
             return null;
@@ -224,6 +243,9 @@ public final class FailoverReplay {
     /** Another leader has taken over: tells it what the one before did not answer. */
     public void leaderChanged() {
         sent.values().forEach(each -> each.current = false);
+        if (reordered) {
+            doneBefore.clear();
+        }
         done.copyTo(doneBefore);
         unanswered.tellAgain(session);
     }

@@ -1,9 +1,6 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.Puback;
-import io.carillon.mqtt.packet.Pubcomp;
-import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Queued;
 import java.util.List;
@@ -153,8 +150,13 @@ public final class Outbox {
             return null; // no room can be made for it
         }
         while (isFullFor(size)) {
-            if (!WithheldRemoval.makeRoom(this, size, effects)
-                    && !(limits.dropOldest() && dropOldest(effects))) {
+            if (WithheldRemoval.makeRoom(this, size, effects)) {
+                continue;
+            }
+            if (!isFullOfReadable(size)) {
+                break; // the withheld messages are in flight, so the excess is at most one window
+            }
+            if (!limits.dropOldest() || !dropOldest(effects)) {
                 return null;
             }
         }
@@ -197,6 +199,22 @@ public final class Outbox {
         WithheldMessages withheld = withheld();
         return messages + (withheld == null ? 0 : withheld.messages()) >= limits.messagesMax()
                 || bytes + (withheld == null ? 0 : withheld.bytes()) + size > limits.bytesMax();
+    }
+
+    /** Like {@link #isFullFor}, but false if dropping withheld messages makes enough room. */
+    public boolean isFullOfReadable(int size) {
+        return isFullFor(size)
+                && (messages >= limits.messagesMax()
+                        || bytes + size > limits.bytesMax()
+                        || (sender != null && sender.isRestoring()));
+    }
+
+    /** True if the withheld message that would be dropped next came by a shared subscription. */
+    public boolean withholdsShared() {
+        WithheldMessages withheld = withheld();
+        return withheld != null
+                && withheld.read(0, Long.MAX_VALUE, 1, 1).stream()
+                        .anyMatch(oldest -> oldest.sharedFilter() != null);
     }
 
     /** True while a QoS 0 message waits here: another must not overtake it [MQTT-4.6.0-5]. */
@@ -271,24 +289,6 @@ public final class Outbox {
     public void forgetReadAhead() {
         if (sender != null) {
             sender.ready.forget();
-        }
-    }
-
-    void puback(Puback packet, Effects effects) {
-        if (sender != null) {
-            sender.acknowledge(packet, effects);
-        }
-    }
-
-    void pubrec(Pubrec packet, Effects effects) {
-        if (sender != null) {
-            sender.acknowledge(packet, effects);
-        }
-    }
-
-    void pubcomp(Pubcomp packet, Effects effects) {
-        if (sender != null) {
-            sender.acknowledge(packet, effects);
         }
     }
 

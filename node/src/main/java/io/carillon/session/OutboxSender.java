@@ -40,6 +40,7 @@ public final class OutboxSender {
 
     private boolean paused;
     private boolean rewound;
+    private boolean hasWithheld;
 
     /** The client has accepted a withheld message in this pass. */
     private boolean restoring;
@@ -59,9 +60,10 @@ public final class OutboxSender {
         return inflight.isEmpty() ? ready.nextSeq() : inflight.values().iterator().next().seq();
     }
 
-    /** Withheld messages from this position on may be readable again. */
-    long deniedEndSeq() {
-        return restoring ? ready.nextSeq() : Long.MAX_VALUE;
+    /** True while this pass delivers withheld messages: those ahead may all be readable. */
+    boolean isRestoring() {
+        WithheldMessages withheld = queue.withheld();
+        return restoring && withheld != null && ready.nextSeq() < withheld.endSeq();
     }
 
     /** True if a withheld message's identifier is reserved, and certainly unused. */
@@ -88,6 +90,7 @@ public final class OutboxSender {
         paused = false;
         rewound = true;
         restoring = false;
+        hasWithheld = false;
         ready.reset(queue.oldestSeq());
     }
 
@@ -278,10 +281,18 @@ public final class OutboxSender {
         return sent == null ? -1 : sent.seq();
     }
 
-    /** Keeps a message in flight, which the client may not read, for the next pass. */
+    /** Whether this pass has withheld a message. */
+    public boolean hasWithheld() {
+        return hasWithheld;
+    }
+
+    /**
+     * Takes a message that the client may not read out of flight, and keeps it for the next pass.
+     */
     public void withhold(int packetId, Queued entry, Effects effects) {
         Sent sent = Objects.requireNonNull(inflight.remove(packetId));
         WithheldMessages withheld = queue.setAside(entry);
+        hasWithheld = true;
         if (!sent.again() || sent.qos() != QoS.EXACTLY_ONCE) {
             withheld.unreserve(sent.seq());
         } else if (withheld.isReserved(packetId) || withheld.reservations() < RESERVATIONS_MAX) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface SessionCommand
         permits SubscribeCommand,
+                NotSent,
+                SessionCommand.Recheck,
                 SessionCommand.Packets,
                 SessionCommand.Flow,
                 SessionCommand.Detach {
@@ -23,6 +25,18 @@ public sealed interface SessionCommand
 
     /** The client takes no more packets for now, or takes them again. */
     record Flow(boolean congested) implements SessionCommand {}
+
+    /** The two steps that offer withheld messages again. From feature level 3. */
+    enum Recheck implements SessionCommand {
+        /** The session stops sending messages, and confirms that behind the last one. */
+        PAUSE,
+
+        /**
+         * The connection has returned all that it denied; the session starts over at its oldest
+         * message.
+         */
+        REWIND
+    }
 
     /**
      * The connection has ended; the last command of each attachment.

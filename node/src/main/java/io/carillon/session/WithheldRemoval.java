@@ -14,20 +14,8 @@ final class WithheldRemoval {
      * Drops the oldest withheld message for a new one of this size; false if that does not help.
      */
     static boolean makeRoom(Outbox queue, int size, Effects effects) {
-        WithheldMessages withheld = queue.withheld();
-        if (withheld == null) {
-            return false;
-        }
-        long endSeq = Long.MAX_VALUE;
-        if (!queue.limits().dropOldest()) {
-            if (queue.messages() >= queue.limits().messagesMax()
-                    || queue.size().bytes() - withheld.bytes() + size > queue.limits().bytesMax()) {
-                return false;
-            }
-            OutboxSender sender = queue.sender();
-            endSeq = sender == null ? endSeq : sender.deniedEndSeq();
-        }
-        return removeOldest(queue, endSeq, QueueExit.NOT_AUTHORIZED, effects);
+        return (queue.limits().dropOldest() || !queue.isFullOfReadable(size))
+                && removeOldest(queue, Long.MAX_VALUE, QueueExit.NOT_AUTHORIZED, effects);
     }
 
     /** Removes the oldest one below a position that is not in flight; false if there is none. */

@@ -1,20 +1,19 @@
 package io.carillon.shard;
 
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
-import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
+import io.carillon.session.NotSent;
+import io.carillon.session.OutboxSender;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.queue.RetainedFeed;
@@ -156,10 +155,6 @@ final class ClientCommands {
             switch (packet) {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
                 case Publish _, Pubrel _ -> exactlyOnce.receive(client, session, packet, effects);
-                case Puback(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
-                        denied(client, session, id, packet);
-                case Pubrec(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
-                        denied(client, session, id, packet);
                 default -> session.acknowledge(packet, effects);
             }
         }
@@ -167,32 +162,30 @@ final class ClientCommands {
         scheduler.wake(client);
     }
 
-    /**
-     * The client may not receive a message. It stays in flight until another member has it, if
-     * there is one.
-     */
-    private void denied(Client client, DurableSession session, int packetId, Packet refusal) {
-        long attachment = client.attachment;
-        Runnable finish =
-                () -> {
-                    if (client.attachment == attachment) {
-                        ClientEffects effects = new ClientEffects(shard, client);
-                        session.acknowledge(refusal, effects);
-                        effects.flush();
-                        scheduler.wake(client);
-                    }
-                };
-        List<Queued> sent =
-                session.hasSharedSubscription()
-                        ? session.outbox().readInFlight(packetId)
-                        : List.of();
-        if (!sent.isEmpty() && sent.getFirst().sharedFilter() != null) {
-            client.requireSubscriber().skipForAWhile(shard);
-            if (holding.reassign(sent.getFirst(), finish)) {
-                return;
+    void notSent(Client client, DurableSession session, NotSent command) {
+        OutboxSender sender = session.outbox().sender();
+        if (sender != null) {
+            new UnsentMessages(shard, holding, client, session, sender).handle(command);
+            scheduler.wake(client);
+        }
+    }
+
+    void recheck(Client client, DurableSession session, SessionCommand.Recheck step) {
+        OutboxSender sender = session.outbox().sender();
+        ClientChannel channel = client.listening();
+        if (sender == null || channel == null) {
+            return;
+        }
+        switch (step) {
+            case PAUSE -> {
+                sender.pause();
+                channel.paused();
+            }
+            case REWIND -> {
+                sender.rewind();
+                scheduler.wake(client);
             }
         }
-        finish.run();
     }
 
     /** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */

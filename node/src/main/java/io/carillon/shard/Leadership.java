@@ -4,6 +4,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.DurableSession;
+import io.carillon.session.NotSent;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
@@ -307,6 +308,16 @@ final class Leadership {
                             clientId,
                             attachment,
                             (client, session) -> commands.packets(client, session, packets));
+            case NotSent unsent ->
+                    withSession(
+                            clientId,
+                            attachment,
+                            (client, session) -> commands.notSent(client, session, unsent));
+            case SessionCommand.Recheck step ->
+                    withSession(
+                            clientId,
+                            attachment,
+                            (client, session) -> commands.recheck(client, session, step));
             // The scheduler asks the channel itself whether it is congested.
             case SessionCommand.Flow _ ->
                     withSession(clientId, attachment, (client, _) -> scheduler.wake(client));

@@ -24,6 +24,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
+import io.carillon.session.NotSent;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.ClientChannel;
 import java.util.List;
@@ -117,9 +118,9 @@ final class DurableLinkTest {
         client.expect(publish("a", "y", QoS.AT_LEAST_ONCE, 7));
         assertEquals(
                 List.of(
-                        new Puback(5, ReasonCode.QUOTA_EXCEEDED),
-                        new Pubrec(6, ReasonCode.QUOTA_EXCEEDED)),
-                broker.sessions.packets);
+                        new NotSent.Item(5, QoS.AT_LEAST_ONCE, false, NotSent.Cause.TOO_LARGE),
+                        new NotSent.Item(6, QoS.EXACTLY_ONCE, false, NotSent.Cause.TOO_LARGE)),
+                broker.sessions.notSent);
         assertEquals(2, broker.count(NetCount.DROPPED_TOO_LARGE));
     }
 

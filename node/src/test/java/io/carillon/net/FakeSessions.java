@@ -2,6 +2,7 @@ package io.carillon.net;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.NotSent;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
@@ -19,6 +20,8 @@ final class FakeSessions implements SessionOwner {
 
     final List<AttachRequest> requests = new ArrayList<>();
     final List<Detached> detached = new ArrayList<>();
+    final List<NotSent.Item> notSent = new ArrayList<>();
+    final List<SessionCommand.Recheck> rechecks = new ArrayList<>();
     final List<Packet> packets = new ArrayList<>();
     final List<SubscribeCommand> subscribes = new ArrayList<>();
     final Map<String, AttachRequest> live = new HashMap<>();
@@ -63,6 +66,8 @@ final class FakeSessions implements SessionOwner {
                     detached.add(new Detached(clientId, attachment, dropWill, expiry));
             case SubscribeCommand subscribe -> subscribes.add(subscribe);
             case SessionCommand.Packets(var batch) -> packets.addAll(batch);
+            case NotSent(var items) -> notSent.addAll(items);
+            case SessionCommand.Recheck step -> rechecks.add(step);
             case SessionCommand.Flow _ -> drained++;
         }
     }

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Puback;
-import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
-import io.carillon.shard.api.SharedSettings;
+import io.carillon.session.NotSent;
+import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.ClientChannel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -120,7 +120,7 @@ final class PermissionChangeTest {
 
     /** The rules may have changed while the client was away. */
     @Test
-    void aDurableSessionIsDoneWithWhatItMayNotGet() {
+    void aConnectionReturnsWhatItsClientMayNotGet() {
         TestClient client =
                 broker.open().in(connect("c", properties(60, 10, Integer.MAX_VALUE, 0)));
         broker.sessions
@@ -134,19 +134,44 @@ final class PermissionChangeTest {
                                 publish("a", "4", QoS.AT_LEAST_ONCE, 4)));
         client.expect(publish("a", "4", QoS.AT_LEAST_ONCE, 4)).expectNothing();
         assertEquals(
+                List.of(denied(1, QoS.AT_LEAST_ONCE), denied(2, QoS.EXACTLY_ONCE)),
+                broker.sessions.notSent);
+        assertEquals(List.of(), broker.sessions.packets);
+        assertEquals(1, broker.count(NetCount.DROPPED_NOT_ALLOWED));
+    }
+
+    @Test
+    void aRestoredTopicWaitsForTheRewind() {
+        TestClient client =
+                broker.open().in(connect("c", properties(60, 10, Integer.MAX_VALUE, 0)));
+        ClientChannel channel = broker.sessions.last().channel();
+        channel.send(List.of(publish("secret/x", "1", QoS.AT_LEAST_ONCE, 1)));
+        client.expectNothing();
+        broker.access.generation++;
+        broker.pass(3_000);
+        assertEquals(List.of(), broker.sessions.rechecks, "an unrelated change");
+
+        broker.access.withhold("other/");
+        broker.pass(3_000);
+        assertEquals(List.of(SessionCommand.Recheck.PAUSE), broker.sessions.rechecks);
+        channel.send(
                 List.of(
-                        new Puback(
-                                1,
-                                ReasonCode.QUOTA_EXCEEDED,
-                                SharedSettings.DENIED,
-                                UserProperties.NONE),
-                        new Pubrec(
-                                2,
-                                ReasonCode.QUOTA_EXCEEDED,
-                                SharedSettings.DENIED,
-                                UserProperties.NONE)),
-                broker.sessions.packets);
-        assertEquals(3, broker.count(NetCount.DROPPED_NOT_ALLOWED));
+                        publish("secret/x", "2", QoS.AT_LEAST_ONCE, 2),
+                        publish("a", "3", QoS.AT_LEAST_ONCE, 3)));
+        channel.paused();
+        channel.send(List.of(publish("secret/x", "1", QoS.AT_LEAST_ONCE, 9)));
+
+        client.expect(publish("a", "3", QoS.AT_LEAST_ONCE, 3))
+                .expect(publish("secret/x", "1", QoS.AT_LEAST_ONCE, 9))
+                .expectNothing();
+        assertEquals(List.of(SessionCommand.Recheck.values()), broker.sessions.rechecks);
+        assertEquals(
+                List.of(denied(1, QoS.AT_LEAST_ONCE), denied(2, QoS.AT_LEAST_ONCE)),
+                broker.sessions.notSent);
+    }
+
+    private static NotSent.Item denied(int packetId, QoS qos) {
+        return new NotSent.Item(packetId, qos, false, NotSent.Cause.NOT_AUTHORIZED);
     }
 
     /** [MQTT-3.8.4-7] */

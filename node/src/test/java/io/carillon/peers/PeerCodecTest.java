@@ -132,6 +132,9 @@ final class PeerCodecTest {
                 new SessionMessage.Attached(1, 3, true, false),
                 new SessionMessage.Refused(1, ReasonCode.NOT_AUTHORIZED, "another user"),
                 new SessionMessage.ToClient(1, packets),
+                new SessionMessage.Command(3, SessionCommand.Recheck.PAUSE),
+                new SessionMessage.Command(3, SessionCommand.Recheck.REWIND),
+                new SessionMessage.Paused(1),
                 new SessionMessage.Close(1, ReasonCode.SESSION_TAKEN_OVER, "taken over"),
                 new PeerMessage.Publishing(
                         8,

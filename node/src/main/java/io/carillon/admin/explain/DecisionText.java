@@ -37,6 +37,7 @@ public final class DecisionText {
             case NOT_AUTHORIZED -> "dropped because " + clientId + " may not publish to this topic";
             case NOT_ALLOWED ->
                     "dropped because " + clientId + " is no longer authorized to receive it";
+            case WITHHELD -> "kept in the queue until " + clientId + " is authorized to receive it";
             case POISON_TOPIC ->
                     "skipped because "
                             + clientId

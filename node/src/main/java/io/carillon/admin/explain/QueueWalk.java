@@ -86,6 +86,14 @@ final class QueueWalk {
                     "Free space on that disk, or lower storage.diskFreeMin; see the node's log");
             return false;
         }
+        if (session.queue().withheld() > 0) {
+            steps.changes(
+                    QUEUE,
+                    "%s are queued for %s; %,d of them are withheld because the ACL denied them, and are dropped first when the queue is full"
+                            .formatted(fill(), client, session.queue().withheld()),
+                    "Restore the permission, or remove the subscription and purge the queue");
+            return true;
+        }
         if (!session.full()) {
             steps.passes(QUEUE, fill() + " are queued for " + client);
             return true;

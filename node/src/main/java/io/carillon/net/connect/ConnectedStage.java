@@ -273,6 +273,13 @@ public final class ConnectedStage implements Stage {
     }
 
     @Override
+    public void sessionPaused() {
+        if (session instanceof DurableLink durable) {
+            durable.sessionPaused();
+        }
+    }
+
+    @Override
     public void leaderChanged() {
         if (session instanceof DurableLink durable) {
             durable.leaderChanged();

@@ -83,6 +83,11 @@ final class LocalClientChannel implements ClientChannel {
         connection.deliveryLoop().post(connection::leaderChanged);
     }
 
+    @Override
+    public void paused() {
+        connection.deliveryLoop().post(connection::sessionPaused);
+    }
+
     private static long bytes(List<Packet> packets) {
         long bytes = 0;
         for (Packet packet : packets) {

@@ -376,6 +376,13 @@ public final class ClientConnection implements Watcher.Party {
         stage.subscribed(answer);
     }
 
+    /** The durable session sends no messages until it is rewound. */
+    public void sessionPaused() {
+        if (!closed) {
+            stage.sessionPaused();
+        }
+    }
+
     /** The durable session has another leader. */
     public void leaderChanged() {
         if (!closed) {

@@ -33,6 +33,9 @@ public interface Stage {
     /** The session has completed a subscribe request. */
     default void subscribed(Suback answer) {}
 
+    /** The durable session sends no messages until it is rewound. */
+    default void sessionPaused() {}
+
     /** The durable session has another leader. */
     default void leaderChanged() {}
 

@@ -3,12 +3,11 @@ package io.carillon.net.subscribe;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.Broker;
@@ -17,8 +16,10 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
+import io.carillon.session.DeniedTopics;
 import io.carillon.session.DropRecord;
 import io.carillon.session.FailoverReplay;
+import io.carillon.session.NotSent;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueLimits;
@@ -27,7 +28,7 @@ import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.SessionState;
-import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.api.ShardFeatures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     /** What another leader of the session would have to know; null where there is no other. */
     private final @Nullable FailoverReplay replay;
 
+    private final ShardFeatures features;
     private List<Packet> batch = new ArrayList<>();
+    private @Nullable List<NotSent.Item> notSent;
+
+    /** Null until a message is withheld in the session's current pass. */
+    private @Nullable PermissionWatch watch;
 
     /**
      * The link of a client that was let in.
@@ -66,6 +72,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.owner = broker.sessions();
         this.client = client;
         this.quota = quota;
+        this.features = broker.features().shards();
         this.permission = new ReceivePermission(broker.access(), client.identity());
         this.poison = new PoisonWatch(connection, broker, client);
         QueueLimits limits = broker.limits().queue().of(client.principal());
@@ -134,43 +141,89 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     private void publish(Publish packet) {
-        if (!permission.includes(packet.message().topic())) {
-            drop(packet, NetCount.DROPPED_NOT_ALLOWED, DropRecord.Reason.NOT_ALLOWED);
+        Topic topic = packet.message().topic();
+        if (!permission.includes(topic)) {
+            if (isWithholdable(packet)) {
+                withhold(packet, permission.deniedGeneration());
+            } else {
+                drop(
+                        packet,
+                        NetCount.DROPPED_NOT_ALLOWED,
+                        DropRecord.Reason.NOT_ALLOWED,
+                        NotSent.Cause.NOT_AUTHORIZED);
+            }
+        } else if (needsNextPass(topic) && isWithholdable(packet)) {
+            withhold(packet, DeniedTopics.NO_GENERATION);
         } else if (poison.skips(packet)) {
-            drop(packet, NetCount.DROPPED_POISON_TOPIC, DropRecord.Reason.POISON_TOPIC);
+            drop(
+                    packet,
+                    NetCount.DROPPED_POISON_TOPIC,
+                    DropRecord.Reason.POISON_TOPIC,
+                    NotSent.Cause.POISON_TOPIC);
         } else if (connection.write(packet)) {
             poison.sent(packet);
             connection.publishSent();
         } else {
-            drop(packet, NetCount.DROPPED_TOO_LARGE, DropRecord.Reason.TOO_LARGE);
+            drop(
+                    packet,
+                    NetCount.DROPPED_TOO_LARGE,
+                    DropRecord.Reason.TOO_LARGE,
+                    NotSent.Cause.TOO_LARGE);
         }
     }
 
-    /** Done for the session as if it had been sent [MQTT-3.1.2-25]. */
-    private void drop(Publish packet, NetCount count, DropRecord.Reason reason) {
+    private boolean isWithholdable(Publish packet) {
+        return packet.qos().acknowledged() && features.atLevel3();
+    }
+
+    private boolean needsNextPass(Topic topic) {
+        return (watch != null && watch.topics.holdsBack(topic, permission.generation()))
+                || (replay != null && replay.exceedsWindow());
+    }
+
+    private void withhold(Publish packet, long generation) {
+        if (connection.isClosed()) {
+            return; // nothing would stop the watch
+        }
+        if (watch == null) {
+            watch =
+                    new PermissionWatch(
+                            connection.deliveryLoop().timeouts(),
+                            permission,
+                            () -> send(SessionCommand.Recheck.PAUSE));
+        }
+        watch.topics.add(packet.message().topic(), generation);
+        giveBack(packet, NotSent.Cause.NOT_AUTHORIZED);
+    }
+
+    private void drop(
+            Publish packet, NetCount count, DropRecord.Reason reason, NotSent.Cause cause) {
         connection.count(count);
         connection.decided(packet.message().topic().name(), packet.qos(), reason);
-        // A QoS 2 message that the client may already have goes to nobody else [MQTT-4.8.2-5].
-        boolean reassign =
-                reason == DropRecord.Reason.NOT_ALLOWED
-                        && !(packet.dup() && packet.qos() == QoS.EXACTLY_ONCE);
-        String mark = reassign ? SharedSettings.DENIED : null;
-        switch (packet.qos()) {
-            case AT_MOST_ONCE -> {}
-            case AT_LEAST_ONCE ->
-                    fromClient(
-                            new Puback(
-                                    packet.packetId(),
-                                    ReasonCode.QUOTA_EXCEEDED,
-                                    mark,
-                                    UserProperties.NONE));
-            case EXACTLY_ONCE ->
-                    fromClient(
-                            new Pubrec(
-                                    packet.packetId(),
-                                    ReasonCode.QUOTA_EXCEEDED,
-                                    mark,
-                                    UserProperties.NONE));
+        if (packet.qos().acknowledged()) {
+            giveBack(packet, cause);
+        }
+    }
+
+    private void giveBack(Publish packet, NotSent.Cause cause) {
+        NotSent.Item item = new NotSent.Item(packet.packetId(), packet.qos(), packet.dup(), cause);
+        notSent = notSent == null ? new ArrayList<>() : notSent;
+        notSent.add(item);
+        if (replay != null) {
+            replay.notSent(item);
+        }
+    }
+
+    /** The session has paused, and all that it sent before has been handled. */
+    public void sessionPaused() {
+        stopWatch();
+        send(SessionCommand.Recheck.REWIND);
+    }
+
+    private void stopWatch() {
+        if (watch != null) {
+            watch.stop();
+            watch = null;
         }
     }
 
@@ -203,6 +256,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     /** Another leader has the session, and knows what is durable of it. */
     public void leaderChanged() {
         batch.clear(); // what matters of it is told again
+        stopWatch(); // that leader begins a new pass
         owner.leaderChangeSeen(client.id(), client.attachment());
         if (replay != null) {
             replay.leaderChanged();
@@ -229,6 +283,11 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     private void flushBatch() {
+        List<NotSent.Item> items = notSent;
+        if (items != null) {
+            notSent = null;
+            send(new NotSent(items));
+        }
         if (!batch.isEmpty()) {
             List<Packet> full = batch;
             batch = new ArrayList<>();
@@ -243,6 +302,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
 
     @Override
     public void ended(Detach end) {
+        stopWatch();
         poison.closed(end.dropWill());
         flushBatch();
         send(end);

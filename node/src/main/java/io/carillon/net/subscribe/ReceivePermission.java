@@ -27,18 +27,32 @@ final class ReceivePermission {
         this.identity = identity;
     }
 
+    long generation() {
+        return access.generation();
+    }
+
+    /** The generation at or before which {@link #includes} last denied a topic. */
+    long deniedGeneration() {
+        return generation;
+    }
+
     boolean includes(Topic topic) {
-        return access.allowsAll(identity)
-                || (topic.isRemembered() ? remembered(topic) : access.mayReceive(identity, topic));
+        if (access.allowsAll(identity)) {
+            return true;
+        }
+        long now = access.generation();
+        if (generation != now) {
+            generation = now;
+            topics = null;
+        }
+        return topic.isRemembered() ? remembered(topic) : access.mayReceive(identity, topic);
     }
 
     private boolean remembered(Topic topic) {
-        long now = access.generation();
         @Nullable Topic[] slots = topics;
-        if (slots == null || generation != now) {
+        if (slots == null) {
             slots = new @Nullable Topic[SLOTS];
             topics = slots;
-            generation = now;
         }
         int hash = topic.hashCode();
         int slot = (hash ^ hash >>> 16) & SLOTS - 1;

@@ -12,6 +12,7 @@ import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.SessionMessage.ToClient;
 import io.carillon.peers.ShardLeaders;
+import io.carillon.session.NotSent;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
@@ -103,7 +104,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
         switch (command) {
             case Detach end -> links.end(connection, end);
             case Flow(boolean congested) -> links.flow(connection, congested);
-            case SubscribeCommand _, Packets _ -> {
+            case SubscribeCommand _, Packets _, NotSent _, SessionCommand.Recheck _ -> {
                 // What an earlier leader was sent, the connection sends again by itself.
                 if (connection.changesUnanswered == 0) {
                     links.send(connection, command);
@@ -145,6 +146,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     links.flow(connection, true);
                 }
             }
+            case SessionMessage.Paused _ -> connection.channel().paused();
             case Detached _ -> links.forget(connection);
             case Close(_, var reason, var cause) -> connection.channel().close(reason, cause);
         }
@@ -167,7 +169,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
             }
-            case Refused _, ToClient _, Detached _ -> {}
+            case Refused _, ToClient _, SessionMessage.Paused _, Detached _ -> {}
         }
     }
 

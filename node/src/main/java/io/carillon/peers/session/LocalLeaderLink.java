@@ -141,6 +141,14 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
     @Override
     @AnyThread
+    public synchronized void paused() {
+        if (!ended) {
+            connection.channel().paused();
+        }
+    }
+
+    @Override
+    @AnyThread
     public synchronized void close(ReasonCode reason, String cause) {
         if (!ended) {
             connection.channel().close(reason, cause);

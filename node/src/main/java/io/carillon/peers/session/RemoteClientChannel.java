@@ -108,6 +108,12 @@ final class RemoteClientChannel implements ClientChannel {
 
     @Override
     @AnyThread
+    public void paused() {
+        loop.execute(() -> remoteClients.tell(this, new SessionMessage.Paused(number)));
+    }
+
+    @Override
+    @AnyThread
     public void close(ReasonCode reason, String cause) {
         loop.execute(
                 () -> remoteClients.tell(this, new SessionMessage.Close(number, reason, cause)));

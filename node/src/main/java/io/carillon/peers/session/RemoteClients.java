@@ -5,6 +5,7 @@ import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.NotSentPackets;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.SessionMessage.Attach;
@@ -13,6 +14,7 @@ import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.session.VanishedConnections.AttachmentKey;
+import io.carillon.session.NotSent;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
@@ -80,7 +82,13 @@ final class RemoteClients {
                             channel.attachment,
                             command,
                             outcome -> loop.execute(() -> detached(channel, outcome)));
-            case SubscribeCommand _, Packets _ ->
+            case Packets batch ->
+                    NotSentPackets.decode(batch, false)
+                            .forEach(
+                                    each ->
+                                            shards.execute(
+                                                    channel.clientId(), channel.attachment, each));
+            case SubscribeCommand _, NotSent _, SessionCommand.Recheck _ ->
                     shards.execute(channel.clientId(), channel.attachment, command);
         }
     }

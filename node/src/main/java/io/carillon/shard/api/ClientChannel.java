@@ -40,6 +40,9 @@ public interface ClientChannel {
      */
     default void leaderChanged() {}
 
+    /** Confirms {@code SessionCommand.Recheck.PAUSE}, in order with {@link #send}. */
+    default void paused() {}
+
     /** False if the connection is known to be closed. Any thread. */
     default boolean isOpen() {
         return true;

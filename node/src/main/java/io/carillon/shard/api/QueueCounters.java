@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 /** Counts the messages that enter and leave a node's stored queues. Thread-safe. */
 public final class QueueCounters {
     public final LongAdder entered = new LongAdder();
+    public final LongAdder withheld = new LongAdder();
+    public final LongAdder withheldDropped = new LongAdder();
     private final Map<QueueExit, LongAdder> left = new EnumMap<>(QueueExit.class);
 
     QueueCounters() {

@@ -18,11 +18,6 @@ public record SharedSettings(long backlogMax, long offlineMillis) {
     /** How long a member is skipped after its ACL denied a message. */
     public static final long DENIED_MILLIS = 10_000;
 
-    /**
-     * The Reason String by which a connection reports that to its session. No client can send it.
-     */
-    public static final String DENIED = "\0";
-
     /** A stalled member recovers at half the limit, since each change is announced to all nodes. */
     public boolean isBacklogged(long unsent, boolean stalled) {
         return backlogMax > 0 && (stalled ? unsent > backlogMax / 2 : unsent >= backlogMax);

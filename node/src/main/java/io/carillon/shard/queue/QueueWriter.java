@@ -73,7 +73,8 @@ public final class QueueWriter {
                         .session()
                         .outbox();
         return outbox.hasRoom()
-                && (outbox.messages() == 0 || !outbox.isFullFor(publication.message().bytes()));
+                && ((outbox.messages() == 0 && !outbox.withholdsShared())
+                        || !outbox.isFullFor(publication.message().bytes()));
     }
 
     /** Writes the entries, and a broadcast for the evicted sessions with these filters, if any. */

@@ -34,7 +34,7 @@ record RetainedWriter(
     boolean hasRoom(int bytes) {
         Outbox outbox = session.outbox();
         return outbox.hasRoom()
-                && (!outbox.isFullFor(bytes) || bytes > outbox.limits().bytesMax())
+                && (!outbox.isFullOfReadable(bytes) || bytes > outbox.limits().bytesMax())
                 && (shard.diskSpace().mayGrow(shard.number())
                         || (hasConsumer() && outbox.messages() < LOW_DISK_MESSAGES_MAX));
     }

@@ -59,7 +59,8 @@ public final class ClientEffects implements Effects {
         switch (cause) {
             case EXPIRED -> metrics.droppedExpired.increment();
             case QUEUE_FULL -> metrics.queueFull.increment();
-            case TOO_LARGE, SLOW_READER, NOT_ALLOWED, POISON_TOPIC -> {} // connections see to these
+            case NOT_ALLOWED -> metrics.queues.withheldDropped.increment();
+            case TOO_LARGE, SLOW_READER, POISON_TOPIC -> {} // connections see to these
         }
     }
 

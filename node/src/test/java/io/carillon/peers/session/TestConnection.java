@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
@@ -14,7 +15,9 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
+import io.carillon.session.DeniedTopics;
 import io.carillon.session.FailoverReplay;
+import io.carillon.session.NotSent;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Packets;
@@ -40,6 +43,10 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
     private @Nullable FailoverReplay replay;
     private final List<Packet> batch = new ArrayList<>();
     private boolean gone;
+    private String deniedTopic = "";
+    private long generation;
+    private DeniedTopics denied = new DeniedTopics();
+    private boolean pausing;
     volatile boolean congested;
 
     private TestConnection(TestNode node, String id, int receiveMaximum) {
@@ -192,6 +199,55 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
         }
     }
 
+    void deny(String topic) {
+        deniedTopic = topic;
+        generation++;
+    }
+
+    void pollPermissions() {
+        io(
+                () -> {
+                    if (!pausing
+                            && denied.poll(
+                                    generation, topic -> !topic.name().equals(deniedTopic))) {
+                        pausing = true;
+                        node.sessions.execute(id, attachment(), SessionCommand.Recheck.PAUSE);
+                    }
+                });
+    }
+
+    @Override
+    public void paused() {
+        io(
+                () -> {
+                    beginPass();
+                    node.sessions.execute(id, attachment(), SessionCommand.Recheck.REWIND);
+                });
+    }
+
+    private void beginPass() {
+        denied = new DeniedTopics();
+        pausing = false;
+    }
+
+    private boolean withholds(Publish publish) {
+        Topic topic = publish.message().topic();
+        boolean allowed = !topic.name().equals(deniedTopic);
+        if (allowed && !denied.holdsBack(topic, generation) && !link().exceedsWindow()) {
+            return false;
+        }
+        denied.add(topic, allowed ? DeniedTopics.NO_GENERATION : generation);
+        NotSent.Item item =
+                new NotSent.Item(
+                        publish.packetId(),
+                        publish.qos(),
+                        publish.dup(),
+                        NotSent.Cause.NOT_AUTHORIZED);
+        link().notSent(item);
+        node.sessions.execute(id, attachment(), new NotSent(List.of(item)));
+        return true;
+    }
+
     // What is for the session.
 
     @Override
@@ -256,7 +312,8 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                     }
                     for (Packet packet : packets) {
                         Packet mine = link().fromSession(packet);
-                        if (mine != null) {
+                        if (mine != null
+                                && !(mine instanceof Publish publish && withholds(publish))) {
                             received.add(mine);
                         }
                     }
@@ -286,6 +343,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                     }
                     batch.clear();
                     node.sessions.leaderChangeSeen(id, attachment());
+                    beginPass();
                     link().leaderChanged();
                     flush();
                 });

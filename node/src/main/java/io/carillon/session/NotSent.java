@@ -1,0 +1,20 @@
+package io.carillon.session;
+
+import io.carillon.mqtt.packet.QoS;
+import java.util.List;
+
+/** Returns QoS 1 and 2 messages that a connection did not pass on to its client. */
+public record NotSent(List<Item> items) implements SessionCommand {
+    /** Why a message was not sent. */
+    public enum Cause {
+        NOT_AUTHORIZED,
+        TOO_LARGE,
+        POISON_TOPIC,
+
+        /** A worker's connection could not take the job. */
+        WORKER_UNAVAILABLE
+    }
+
+    /** One message, with the header fields of its PUBLISH. */
+    public record Item(int packetId, QoS qos, boolean dup, Cause cause) {}
+}
