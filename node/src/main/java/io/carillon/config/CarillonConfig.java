@@ -35,6 +35,7 @@ import io.carillon.config.node.SysKeys;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyTable;
+import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Values;
@@ -46,8 +47,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +58,7 @@ import java.util.stream.Stream;
  * {@link #get}; keys that only make sense together come as records.
  *
  * @param settings the values of plain keys by their paths, without secrets
+ * @param given the paths of the settings that are not defaults
  * @param listeners by name, in the order in which they open; at least one
  * @param addresses where the nodes of a cluster reach this one
  * @param clusterTls of the links between nodes; empty for plain connections
@@ -64,6 +68,7 @@ import java.util.stream.Stream;
  */
 public record CarillonConfig(
         Map<String, Object> settings,
+        Set<String> given,
         Map<String, ListenerConfig> listeners,
         AuthConfig auth,
         MqttSnConfig mqttSn,
@@ -153,6 +158,9 @@ public record CarillonConfig(
         ClusterKeys.check(values, problems);
         return new CarillonConfig(
                 Collections.unmodifiableMap(settings),
+                settings.keySet().stream()
+                        .filter(path -> !values.origin(path).equals(Origin.DEFAULT))
+                        .collect(Collectors.toUnmodifiableSet()),
                 ListenerKeys.from(values, problems),
                 AuthConfig.from(values, problems),
                 MqttSnConfig.from(values, problems),
@@ -169,6 +177,11 @@ public record CarillonConfig(
                 memory.withStore(
                         values.get(StorageKeys.BLOCK_CACHE),
                         values.get(StorageKeys.WRITE_BUFFERS)));
+    }
+
+    /** Whether the operator has set the key, even if to its default value. */
+    public boolean isGiven(Key<?> key) {
+        return given.contains(key.path());
     }
 
     /** The value of a key that has a default. */

@@ -195,6 +195,8 @@ final class Limits {
         boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
         int window = config.get(MqttKeys.MAX_INFLIGHT);
         int fastWindow = Math.max(window, config.get(MqttKeys.MAX_INFLIGHT_FAST));
+        QueueLimits.Overflow overflow =
+                new QueueLimits.Overflow(config.isGiven(MqttKeys.QUEUE_POLICY), false, false);
         List<QueueLimits.ClientClass> classes = new ArrayList<>();
         for (ClientClassConfig each : config.classes()) {
             QueueLimits limits =
@@ -204,7 +206,9 @@ final class Limits {
                             dropOldest,
                             each.inflightMax().orElse(window),
                             each.inflightMax().orElse(fastWindow));
-            classes.add(new QueueLimits.ClientClass(each.users(), each.groups(), limits));
+            classes.add(
+                    new QueueLimits.ClientClass(
+                            each.users(), each.groups(), limits.with(overflow)));
         }
         return new QueueLimits(
                 config.get(MqttKeys.QUEUE_MAX_MESSAGES),
@@ -212,6 +216,7 @@ final class Limits {
                 dropOldest,
                 window,
                 fastWindow,
-                classes);
+                classes,
+                overflow);
     }
 }

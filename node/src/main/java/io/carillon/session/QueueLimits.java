@@ -23,7 +23,18 @@ public record QueueLimits(
         boolean dropOldest,
         int inflightMax,
         int fastInflightMax,
-        List<ClientClass> classes) {
+        List<ClientClass> classes,
+        Overflow overflow) {
+    /**
+     * What the configuration says about a full queue.
+     *
+     * @param dropConfigured the operator has chosen a drop policy
+     * @param borrows the limits are only a share, beyond which a stored queue uses the disk budget
+     * @param slow a stored queue is protected: it slows and rejects publishers, and never drops
+     */
+    public record Overflow(boolean dropConfigured, boolean borrows, boolean slow) {
+        public static final Overflow DROP = new Overflow(true, false, false);
+    }
 
     /** The limits of some users and groups. */
     public record ClientClass(Set<String> users, Set<String> groups, QueueLimits limits) {
@@ -31,6 +42,24 @@ public record QueueLimits(
             return (client.userName() != null && users.contains(client.userName()))
                     || !Collections.disjoint(groups, client.groups());
         }
+    }
+
+    /** With fixed limits and a drop policy. */
+    public QueueLimits(
+            long messagesMax,
+            long bytesMax,
+            boolean dropOldest,
+            int inflightMax,
+            int fastInflightMax,
+            List<ClientClass> classes) {
+        this(
+                messagesMax,
+                bytesMax,
+                dropOldest,
+                inflightMax,
+                fastInflightMax,
+                classes,
+                Overflow.DROP);
     }
 
     /** The same for all clients. */
@@ -46,6 +75,17 @@ public record QueueLimits(
     /** With a window that does not grow. */
     public QueueLimits(long messagesMax, long bytesMax, boolean dropOldest, int inflightMax) {
         this(messagesMax, bytesMax, dropOldest, inflightMax, inflightMax);
+    }
+
+    public QueueLimits with(Overflow other) {
+        return new QueueLimits(
+                messagesMax,
+                bytesMax,
+                dropOldest && !other.slow(),
+                inflightMax,
+                fastInflightMax,
+                classes,
+                other);
     }
 
     /** The limits that apply to a client. */
@@ -75,6 +115,7 @@ public record QueueLimits(
                 dropOldest,
                 inflightMax,
                 fastInflightMax,
-                capped);
+                capped,
+                overflow);
     }
 }
