@@ -411,6 +411,22 @@ final class SubscribeTest {
     }
 
     @Test
+    void aLiveMessageBeforeSubackSupersedesTheRetainedOne() {
+        TestBroker broker = new TestBroker();
+        broker.barrierUp = true;
+        broker.retained.keep("kept/a", "old", QoS.AT_MOST_ONCE);
+        TestClient client = broker.open().in(MqttVersion.V5, "c");
+        client.send(all(QoS.AT_MOST_ONCE, "kept/#")).expectNothing();
+        broker.open()
+                .in(MqttVersion.V5, "w")
+                .send(publish("kept/a", "new", QoS.AT_MOST_ONCE, 0, true));
+        client.expect(publish("kept/a", "new", QoS.AT_MOST_ONCE, 0, false));
+        broker.barrier.getFirst().run();
+        client.expect(Suback.class);
+        client.expectNothing();
+    }
+
+    @Test
     void bringsNothingMoreAfterUnsubscribe() {
         TestBroker broker = new TestBroker();
         broker.retained.keep("kept/a", "x", QoS.AT_MOST_ONCE);

@@ -41,6 +41,9 @@ public final class RetainedFeed {
 
     private @Nullable Pass pass;
 
+    /** Subscriptions that wait for their SUBACK. */
+    private int unconfirmed;
+
     /** A read or the barrier is in flight. */
     private boolean busy;
 
@@ -91,13 +94,19 @@ public final class RetainedFeed {
         this.session = session;
     }
 
-    /** Starts or restarts the replay of a subscription, after those that are pending. */
-    void add(Subscription added) {
-        cancel(added.filter().text());
-        lookups.add(added);
-        if (lookups.clearSuperseded(added.filter())) {
+    /** From SUBSCRIBE on, live messages supersede retained ones. {@link #confirm} follows. */
+    void request(Subscription requested) {
+        unconfirmed++;
+        if (lookups.clearSuperseded(requested.filter())) {
             discardPages();
         }
+    }
+
+    /** Starts or restarts the replay of a subscription, after those that are pending. */
+    void confirm(Subscription confirmed) {
+        unconfirmed--;
+        cancel(confirmed.filter().text());
+        lookups.add(confirmed);
     }
 
     void cancel(String filter) {
@@ -109,8 +118,7 @@ public final class RetainedFeed {
     }
 
     void seen(Topic topic) {
-        if ((pass != null || !lookups.isEmpty())
-                && !lookups.supersede(topic, RetainedLookups.TOPICS_MAX)) {
+        if (!isIdle() && !lookups.supersede(topic, RetainedLookups.TOPICS_MAX)) {
             discardPages();
         }
     }
@@ -119,7 +127,17 @@ public final class RetainedFeed {
         if (lookups.isSuperseded(topic)) {
             discardPages();
         }
-        lookups.missed(topic, session.subscriptions(), this::add);
+        lookups.missed(
+                topic,
+                session.subscriptions(),
+                each -> {
+                    request(each);
+                    confirm(each);
+                });
+    }
+
+    private boolean isIdle() {
+        return pass == null && unconfirmed == 0 && lookups.isEmpty();
     }
 
     private void discardPages() {
@@ -238,7 +256,7 @@ public final class RetainedFeed {
                 postponed.put(current.lookup.key(), current.cursors);
             }
             lookups.postpone(current.lookup, this::scheduleRetry);
-        } else if (lookups.isEmpty()) {
+        } else if (isIdle()) {
             lookups.reset();
         }
     }

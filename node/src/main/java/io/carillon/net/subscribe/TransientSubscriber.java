@@ -95,18 +95,20 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return session;
     }
 
-    /** Looks up what is retained for new subscriptions. */
+    void requestRetained(Subscription subscription) {
+        if (retained == null) {
+            retained = new RetainedFeed(connection, broker.retained(), broker.routes(), this);
+        }
+        retained.request(subscription);
+    }
+
+    /** Starts the requested replays, after SUBACK. */
     void addRetained(List<Subscription> subscriptions) {
-        if (subscriptions.isEmpty()) {
-            return;
-        }
         RetainedFeed feed = retained;
-        if (feed == null) {
-            feed = new RetainedFeed(connection, broker.retained(), broker.routes(), this);
-            retained = feed;
+        if (feed != null) {
+            subscriptions.forEach(feed::confirm);
+            feed.sendNext();
         }
-        subscriptions.forEach(feed::add);
-        feed.sendNext();
     }
 
     void cancelRetained(String filter) {

@@ -84,6 +84,7 @@ final class TransientSubscriptions {
         broker.topics().subscribe(subscriber, subscription);
         if (subscription.wantsRetained(fresh)) {
             wantRetained.add(subscription);
+            subscriber.requestRetained(subscription);
         }
         // [MQTT-3.8.4-7]
         return ReasonCode.granted(subscription.options().maximumQos());
