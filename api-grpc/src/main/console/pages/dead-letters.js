@@ -9,16 +9,18 @@ import { Pager } from '../parts/pager.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
 
-const REPLAY = 'SinkService/ReplayDeadLetters';
-const PURGE = 'SinkService/PurgeDeadLetters';
+const REPLAY = 'DeadLetterService/ReplayDeadLetters';
+const PURGE = 'DeadLetterService/PurgeDeadLetters';
+const SKIP = 'DeadLetterService/SkipMessages';
 
 /** @param {View} view */
 export function deadLetters(view) {
-  const sink = view.param('sink');
-  const payloads = may('SinkService/GetDeadLetter') ? new Payloads(() => view.draw()) : undefined;
+  const kind = ['work-queue', 'bridge'].find((each) => view.param(each)) ?? 'sink';
+  const owner = view.param(kind);
+  const payloads = may('DeadLetterService/GetDeadLetter') ? new Payloads(() => view.draw()) : undefined;
   const pager = new Pager(
     view,
-    (paging) => call('SinkService/ListDeadLetters', { name: sink, payloads: !!payloads, ...paging }),
+    (paging) => call('DeadLetterService/ListDeadLetters', { kind, name: owner, payloads: !!payloads, ...paging }),
     (page) => page.deadLetters,
   );
 
@@ -30,7 +32,7 @@ export function deadLetters(view) {
     let messages = 0;
     let next = '';
     do {
-      const progress = await call(action, { name: sink, id, pageToken: next });
+      const progress = await call(action, { kind, name: owner, id, pageToken: next });
       messages += Number(progress.messages);
       next = progress.nextPageToken;
     } while (next);
@@ -39,7 +41,7 @@ export function deadLetters(view) {
 
   /** @param {string} id empty for all */
   function actions(id) {
-    const question = `Permanently delete ${id ? `dead letter ${id}` : 'all dead letters'} of ${sink}?`;
+    const question = `Permanently delete ${id ? `dead letter ${id}` : 'all dead letters'} of ${owner}?`;
     return row(
       view.button(id ? 'Replay' : 'Replay all', REPLAY, () => change(REPLAY, id)),
       view.button(id ? 'Purge' : 'Purge all', PURGE, () => ask('Delete', question, [], () => change(PURGE, id))),
@@ -59,7 +61,7 @@ export function deadLetters(view) {
   };
 
   view.show(
-    () => html`<h1>Dead letters of ${name(sink)}</h1>
+    () => html`<h1>Dead letters of ${name(owner)}</h1>
       <section>
         ${pager.page?.deadLetters.length ? html`<div class="row">${actions('')}${payloads?.chooser()}</div>` : ''}
         ${table('Dead letters', pager.page?.deadLetters, columns, 'No dead letters.')}
@@ -68,3 +70,16 @@ export function deadLetters(view) {
   );
   view.poll(3000, pager.reload);
 }
+
+/**
+ * @param {View} view
+ * @param {string} kind
+ * @param {string} owner
+ */
+export const skipButton = (view, kind, owner) =>
+  view.button('Skip', SKIP, () =>
+    ask('Move', `Move the oldest queued message of ${owner} to its dead-letter queue?`, [], async () => {
+      const { pending, messages } = await call(SKIP, { kind, name: owner });
+      return pending ? 'The skip is pending until the current write completes.' : `Messages skipped: ${messages}.`;
+    }),
+  );

@@ -2,11 +2,11 @@
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
-import { ask } from '../parts/dialog.js';
 import { address, ago, badge, bytes, count, visible } from '../parts/format.js';
 import { heading, row, section, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 import { testConnector } from './connector.js';
+import { skipButton } from './dead-letters.js';
 
 /** @typedef {Bridge & { queue: Queue | undefined }} BridgeRow */
 
@@ -55,9 +55,7 @@ function sinkTable(view, all) {
     return row(
       view.button(verb, `SinkService/${verb}Sink`, () => call(`SinkService/${verb}Sink`, { name })),
       view.button('Test', 'ConnectorService/CheckSink', () => testConnector('Sink', { name })),
-      state !== 'PASSING' && Number(waitingMessages) > 0
-        ? view.button('Skip', 'SinkService/SkipSinkMessages', () => skip(name))
-        : '',
+      state !== 'PASSING' && Number(waitingMessages) > 0 ? skipButton(view, 'sink', name) : '',
     );
   }
   return table(
@@ -84,12 +82,13 @@ function sinkTable(view, all) {
  * @param {BridgeRow[] | undefined} all
  */
 function bridgeTable(view, all) {
-  /** @param {Bridge} bridge */
-  function actions({ name, paused }) {
+  /** @param {BridgeRow} bridge */
+  function actions({ name, paused, queue }) {
     const verb = paused ? 'Resume' : 'Pause';
     return row(
       view.button(verb, `ConnectorService/${verb}Bridge`, () => call(`ConnectorService/${verb}Bridge`, { name })),
       view.button('Test', 'ConnectorService/CheckBridge', () => testConnector('Bridge', { name })),
+      Number(queue?.messages) > 0 ? skipButton(view, 'bridge', name) : '',
     );
   }
   return table(
@@ -110,16 +109,11 @@ function bridgeTable(view, all) {
         html`<a href=${address('client', { id: clientId })}>${count(queue.messages)} (${bytes(queue.bytes)})</a>`,
       '>Out': (each) => count(each.messagesOut),
       '>In': (each) => count(each.messagesIn),
+      '>Dead letters': (each) =>
+        html`<a href=${address('dead-letters', { bridge: each.name })}>${count(each.deadLetters)} stored</a>`,
       'Last error': (each) => visible(each.problem),
       ...(may('ConnectorService/PauseBridge') && { Actions: actions }),
     },
     'No bridges. A bridge exchanges messages with another MQTT broker.',
   );
 }
-
-/** @param {string} name */
-const skip = (name) =>
-  ask('Move', `Move the oldest queued message of ${name} to its dead-letter queue?`, [], async () => {
-    const { pending, messages } = await call('SinkService/SkipSinkMessages', { name });
-    return pending ? 'The skip is pending until the current write completes.' : `Messages skipped: ${messages}.`;
-  });

@@ -3,8 +3,9 @@
 
 import { call, may } from '../api.js';
 import { address, badge, count, duration, name } from '../parts/format.js';
-import { heading, missing, table } from '../parts/layout.js';
+import { heading, missing, row, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
+import { skipButton } from './dead-letters.js';
 
 const REPLAY = 'WorkQueueService/ReplayWorkQueue';
 
@@ -22,8 +23,14 @@ export function workQueues(view) {
     '>Backlog': (each) => html`<a href=${address('client', { id: each.clientId })}>${count(each.messages)}</a>`,
     '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
     '>Dead letters': (each) =>
-      html`<a href=${address('client', { id: each.deadLetterClientId })}>${count(each.deadLetters)}</a>`,
-    ...(may(REPLAY) && { Actions: (each) => view.button('Replay', REPLAY, () => replay(each)) }),
+      html`<a href=${address('dead-letters', { 'work-queue': each.name })}>${count(each.deadLetters)}</a>`,
+    ...(may(REPLAY) && {
+      Actions: (each) =>
+        row(
+          view.button('Replay', REPLAY, () => replay(each)),
+          Number(each.messages) > 0 ? skipButton(view, 'work-queue', each.name) : '',
+        ),
+    }),
   };
   const add = may('ConnectorService/PutWorkQueue')
     ? html`<a class="button" href="#/work-queue">Add work queue</a>`

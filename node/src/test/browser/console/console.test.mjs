@@ -415,6 +415,7 @@ test('each route answers as the OpenAPI document says', async () => {
     'ClusterService_MoveLeader 409',
     'ClusterService_RemoveNode 404',
     'ClusterService_RetireNode 404',
+    'DeadLetterService_GetDeadLetter 404',
     'LoginService_LogIn 409',
     'MaintenanceService_Backup 400',
     'SinkService_GetDeadLetter 404',

@@ -1,16 +1,20 @@
 package io.carillon.admin;
 
 import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.api.Refused;
 import io.carillon.api.v1.Bridge;
 import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListBridgesResponse;
 import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.connector.Connectors;
+import io.carillon.shard.DeadLetterQueues;
 
 /** Bridges to other brokers, as this node sees them. */
-public record BridgeAnswers(String node, Bridges bridges, Connectors connectors) {
+public record BridgeAnswers(
+        String node, Bridges bridges, Connectors connectors, DeadLetterQueues deadLetters) {
 
     public void register(Handlers handlers) {
         handlers.on(ListBridgesRequest.class, _ -> list());
@@ -31,6 +35,11 @@ public record BridgeAnswers(String node, Bridges bridges, Connectors connectors)
                         .setPaused(connectors.isPaused(name));
         if (!standing.here()) {
             return bridge.build();
+        }
+        try {
+            bridge.setDeadLetters(Await.answer(deadLetters.size(bridge.getClientId())).messages());
+        } catch (Refused _) {
+            // Its shard is changing leaders; the rest is still known.
         }
         return bridge.setNode(node)
                 .setConnected(standing.connected())

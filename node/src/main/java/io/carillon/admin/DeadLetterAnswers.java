@@ -12,12 +12,20 @@ import io.carillon.api.between.ReadDeadLetters;
 import io.carillon.api.v1.DeadLetter;
 import io.carillon.api.v1.SkipSinkMessagesRequest;
 import io.carillon.api.v1.SkipSinkMessagesResponse;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.WhenFull;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
+import io.carillon.record.RejectedMessage.Origin;
 import io.carillon.record.Stamp;
+import io.carillon.shard.DeadLetterQueues.Letter;
 import io.carillon.shard.DeadLetterQueues.Progress;
 import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.DeadLetterCount;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.SinkStatus;
@@ -28,8 +36,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The dead letters of the sink queues that this node leads. Calls block. */
-record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
+/** The dead letters of the queues that this node leads. Calls block. */
+record DeadLetterAnswers(SinkQueues queues, Sinks sinks, Definitions<SinkConfig> definitions) {
     /** Less than other nodes wait for this one. */
     private static final long SKIP_MILLIS = 3_500;
 
@@ -42,18 +50,20 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
 
     DeadLetterPage read(ReadDeadLetters request) throws Refused {
         DeadLetterRange range = request.getRange();
-        SinkSession queue = find(range.getQueue());
+        String queue = range.getQueue();
         long end = end(queue, range);
         DeadLetterPage.Builder page = DeadLetterPage.newBuilder();
         long next = end;
+        int index = isSink(queue) ? describe(queue).session().index() : 0;
         int bytes = 0;
-        for (Queued entry :
+        for (Letter each :
                 Await.answer(
                         queues.deadLetters().read(queue, range.getFrom(), request.getLimit()))) {
+            Queued entry = each.entry();
             if (entry.seq() >= end || bytes > AdminViews.PAGE_BYTES) {
                 break;
             }
-            DeadLetter letter = describe(queue, entry, request.getPayloads());
+            DeadLetter letter = describe(index, each, request.getPayloads());
             page.addDeadLetters(letter);
             bytes += letter.getSerializedSize();
             next = entry.seq() + 1;
@@ -62,20 +72,50 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
     }
 
     DeadLetterPage replay(DeadLetterRange range) throws Refused {
-        SinkSession queue = find(range.getQueue());
+        String queue = range.getQueue();
         long end = end(queue, range);
         return changed(
-                Await.answer(queues.deadLetters().replay(queue, range.getFrom(), end)), range, end);
+                Await.answer(
+                        queues.deadLetters()
+                                .replay(queue, range.getFrom(), end, isBlockedSink(queue))),
+                range,
+                end);
     }
 
     DeadLetterPage purge(DeadLetterRange range) throws Refused {
-        SinkSession queue = find(range.getQueue());
+        String queue = range.getQueue();
         long end = end(queue, range);
         return changed(
                 Await.answer(queues.deadLetters().purge(queue, range.getFrom(), end)), range, end);
     }
 
     SkipSinkMessagesResponse skip(SkipSinkMessagesRequest request) throws Refused {
+        return isSink(request.getQueue()) ? skipInSink(request) : skipInShard(request);
+    }
+
+    private SkipSinkMessagesResponse skipInShard(SkipSinkMessagesRequest request) throws Refused {
+        int skipped = 0;
+        Progress step;
+        do {
+            step =
+                    Await.answer(
+                            queues.deadLetters()
+                                    .skip(request.getQueue(), request.getCount() - skipped));
+            skipped += step.count();
+        } while (step.count() > 0 && skipped < request.getCount());
+        if (step.blocked() && skipped == 0) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "the dead-letter queue is full; replay or purge it first");
+        }
+        return SkipSinkMessagesResponse.newBuilder()
+                .setQueue(request.getQueue())
+                .setMessages(skipped)
+                .build();
+    }
+
+    /** The sink's own thread skips, since only it knows what the target has. */
+    private SkipSinkMessagesResponse skipInSink(SkipSinkMessagesRequest request) throws Refused {
         SinkQueueInfo info = describe(request.getQueue());
         SinkSession queue = info.session();
         SinkStatus status = sinks.statuses().get(queue.sink());
@@ -109,8 +149,19 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
         }
     }
 
-    private SinkSession find(String clientId) throws Refused {
-        return describe(clientId).session();
+    private static boolean isSink(String queue) {
+        return QueueKind.reservedFor(queue) == QueueKind.SINK;
+    }
+
+    private boolean isBlockedSink(String queue) throws Refused {
+        Definition<SinkConfig> sink =
+                isSink(queue) ? definitions.all().get(QueueKind.SINK.nameOf(queue)) : null;
+        if (sink == null || sink.config().whenFull() != WhenFull.SLOW) {
+            return false;
+        }
+        DeadLetterCount size = describe(queue).deadLetters();
+        SinkConfig.DeadLetterLimits limits = sink.config().deadLetterLimits();
+        return limits.enabled() && limits.reachedBy(size.messages(), size.bytes());
     }
 
     private SinkQueueInfo describe(String clientId) throws Refused {
@@ -124,21 +175,27 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
                                         "the leader of " + clientId + " has changed; try again"));
     }
 
-    private static DeadLetter describe(SinkSession queue, Queued entry, boolean payload) {
-        RejectedMessage rejected = RejectedMessage.decode(entry);
-        Message stamped = rejected.message();
+    private static DeadLetter describe(int index, Letter stored, boolean payload) {
+        Queued entry = stored.entry();
+        RejectedMessage rejected = stored.rejected();
+        Stamp stamp =
+                switch (rejected.origin()) {
+                    case SINK, WORK_QUEUE -> Stamp.of(rejected.message());
+                    case BRIDGE, REMOTE -> null;
+                };
         Message published =
-                new Message(
-                        stamped.topic(), stamped.payload(), Stamp.without(stamped), Message.NEVER);
+                stamp == null ? rejected.message() : Stamp.removeFrom(rejected.message());
         DeadLetter.Builder letter =
                 DeadLetter.newBuilder()
-                        .setId(queue.index() + "-" + entry.seq())
+                        .setId(index + "-" + entry.seq())
                         .setReason(rejected.reason())
-                        .setRejected(AdminViews.time(rejected.rejectedMillis()))
+                        .setIncoming(rejected.origin() == Origin.REMOTE)
                         .setMessage(
                                 AdminViews.message(
                                         published, entry.qos(), entry.retain(), payload));
-        Stamp stamp = Stamp.of(stamped);
+        if (rejected.rejectedMillis() != 0) {
+            letter.setRejected(AdminViews.time(rejected.rejectedMillis()));
+        }
         if (stamp != null) {
             letter.setQueued(AdminViews.time(stamp.millis()))
                     .setUserName(Objects.toString(stamp.user(), ""));
@@ -147,7 +204,7 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
         return letter.build();
     }
 
-    private long end(SinkSession queue, DeadLetterRange range) throws Refused {
+    private long end(String queue, DeadLetterRange range) throws Refused {
         return range.getTo() != 0
                 ? range.getTo()
                 : Await.answer(queues.deadLetters().endSeq(queue));

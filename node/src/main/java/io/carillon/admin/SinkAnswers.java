@@ -51,7 +51,7 @@ public record SinkAnswers(
         handlers.on(ResumeSinkRequest.class, r -> pause(r.getName(), false));
         handlers.on(TestSinkRequest.class, this::test);
         handlers.on(GetSinkSchemaRequest.class, r -> schema(r.getName()));
-        new DeadLetterAnswers(queues, sinks).register(handlers);
+        new DeadLetterAnswers(queues, sinks, definitions).register(handlers);
     }
 
     ListSinksResponse list() throws Refused {

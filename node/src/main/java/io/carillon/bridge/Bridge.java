@@ -295,12 +295,28 @@ final class Bridge implements Link.User {
     }
 
     @Override
-    public void lost(String cause) {
+    public void problem(String problem) {
+        state.problem(problem);
+        if (!problem.isEmpty() && lastCause == null) {
+            lastCause = problem;
+            LOG.warn("bridge {}: {}; logged once per connection", setup.name(), problem);
+        }
+    }
+
+    private void lost(String cause) {
+        lost(cause, -1);
+    }
+
+    @Override
+    public void lost(String cause, long retryMillis) {
         attempt++;
         link = null;
         state.failures().increment();
         boolean wasConnected = state.isConnected();
         state.apart(tried, cause, setup.clock().millis());
+        if (retryMillis >= 0) {
+            nextRemote--; // only the same broker can show that a message is poison
+        }
         if (wasConnected) {
             tell("0");
             long upNanos = System.nanoTime() - upSinceNanos;
@@ -309,7 +325,7 @@ final class Bridge implements Link.User {
                 backOff.reset();
             }
         }
-        long delayMillis = backOff.next();
+        long delayMillis = retryMillis < 0 ? backOff.next() : retryMillis;
         if (cause.equals(lastCause)) {
             LOG.debug("bridge {}: {}; retrying in {} ms", setup.name(), cause, delayMillis);
         } else {

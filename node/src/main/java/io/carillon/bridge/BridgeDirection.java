@@ -1,6 +1,7 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
@@ -13,6 +14,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import java.time.InstantSource;
 import java.util.BitSet;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +30,33 @@ import org.slf4j.LoggerFactory;
  *
  * <p>So a broker's message is acknowledged when the other one has it, and not before; what was
  * under way when a connection or this node was lost comes again under its identifier, and at QoS 2
- * the broker that has it already knows that. The bridge stores nothing.
+ * the broker that has it already knows that. A message that can never pass is acknowledged once it
+ * is a dead letter.
  */
 @OnEventLoop
-final class BridgeDirection {
+final class BridgeDirection implements RetryWindow.Output {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.bridge");
+
+    private static final Message IN_QUEUE = Message.of(Topic.of("$queued"), new byte[0]);
+
+    /** The two connections, as one direction sees them. */
+    interface Ends {
+        MqttClient from();
+
+        MqttClient to();
+
+        boolean isIncoming();
+
+        /** Runs the task once the dead letter is durable. False if the bridge stores nothing. */
+        boolean deadLetter(Publish packet, String reason, Runnable stored);
+
+        void later(long millis, Runnable task);
+
+        void reconnect(String cause);
+
+        /** Shows why messages are being retried; empty once they pass again. */
+        void report(String problem);
+    }
 
     private final String name;
     private final TopicMap topics;
@@ -48,6 +73,9 @@ final class BridgeDirection {
     /** Messages of QoS 2 that the receiving broker takes at QoS 1 only. */
     private final BitSet lowered = new BitSet();
 
+    private final RetryWindow window = new RetryWindow(this);
+    private @Nullable Ends ends;
+    private boolean retrying;
     private boolean refusalLogged;
 
     /**
@@ -74,7 +102,11 @@ final class BridgeDirection {
      * @param anew whether the sending one has begun a new session: it will give identifiers to new
      *     messages that the receiving one still knows
      */
-    void begin(MqttClient to, boolean anew) {
+    void begin(Ends connected, boolean anew) {
+        ends = connected;
+        retrying = false;
+        window.begin(anew);
+        MqttClient to = connected.to();
         lowered.clear();
         refusalLogged = false;
         if (anew) {
@@ -85,22 +117,39 @@ final class BridgeDirection {
     }
 
     /** A message of the sending broker. */
-    void publish(Publish packet, MqttClient from, MqttClient to) {
+    void publish(Publish packet) {
+        if (!packet.dup() && unfinished.get(packet.packetId())) {
+            // An operator skipped the identifier's last message, which the receiver may still know.
+            ends().to().write(new Pubrel(packet.packetId()));
+            forgotten.set(packet.packetId());
+        }
+
+        if (mark.isIn(packet.message().properties())) {
+            counts.loops().increment();
+            acknowledge(packet, ReasonCode.SUCCESS);
+        } else if (packet.qos().acknowledged()) {
+            window.add(packet);
+        } else {
+            send(packet, false);
+        }
+    }
+
+    @Override
+    public boolean send(Publish packet, boolean again) {
+        MqttClient to = ends().to();
         Message message = packet.message();
         Topic topic = topics.rename(message.topic()).orElse(null);
         if (topic == null) {
-            // By a subscription of an earlier configuration, or with a name that can't be there.
-            drop(packet.qos(), packet.packetId(), from);
-            return;
-        }
-        if (mark.isIn(message.properties())) {
-            counts.loops().increment();
-            done(packet.qos(), packet.packetId(), from);
-            return;
+            if (topics.matches(message.topic())) {
+                deadLetter(packet, "its mapped topic is empty, too long or has too many levels");
+            } else {
+                drop(packet, "no topics line matches it any more");
+            }
+            return false;
         }
         if (message.expired(clock.millis()) && !packet.dup()) {
-            done(packet.qos(), packet.packetId(), from);
-            return;
+            acknowledge(packet, ReasonCode.SUCCESS);
+            return false;
         }
         QoS qos = packet.qos().min(to.server().maximumQos());
         Publish renamed =
@@ -114,55 +163,42 @@ final class BridgeDirection {
                                 message.expiresAtMillis()),
                         qos,
                         packet.retain() && to.server().retainAvailable(),
-                        packet.dup() && qos.acknowledged(),
+                        (again || packet.dup()) && qos.acknowledged(),
                         qos.acknowledged() ? packet.packetId() : 0);
         if (!to.write(renamed)) {
-            drop(packet.qos(), packet.packetId(), from);
+            deadLetter(packet, "it exceeds the Maximum Packet Size of " + receiver());
+            return false;
         } else if (!qos.acknowledged()) {
             counts.passed().increment();
-            done(packet.qos(), packet.packetId(), from);
+            acknowledge(packet, ReasonCode.SUCCESS);
         } else if (qos != packet.qos()) {
             lowered.set(packet.packetId());
         } else if (qos == QoS.EXACTLY_ONCE) {
             unfinished.set(packet.packetId());
         }
+        return qos.acknowledged();
     }
 
     /** The sending broker lets an identifier go. */
-    void release(Pubrel packet, MqttClient from, MqttClient to) {
+    void release(Pubrel packet) {
+        MqttClient to = ends().to();
         if (to.server().maximumQos() != QoS.EXACTLY_ONCE
                 || !to.write(new Pubrel(packet.packetId()))) {
-            from.write(new Pubcomp(packet.packetId()));
+            ends().from().write(new Pubcomp(packet.packetId()));
         }
     }
 
-    /**
-     * The receiving broker has answered.
-     *
-     * @return false if it could not store a message, though it may be able to later: the sending
-     *     one must not hear of that, but send it again
-     */
-    boolean answer(Packet packet, MqttClient from) {
+    /** The receiving broker has answered. */
+    void answer(Packet packet) {
         switch (packet) {
-            case Puback(int id, ReasonCode reason, _, _) -> {
-                if (isTemporary(reason)) {
-                    return false;
-                }
-                count(reason);
-                if (lowered.get(id)) {
-                    lowered.clear(id);
-                    from.write(new Pubrec(id));
-                } else {
-                    from.write(new Puback(id));
-                }
+            case Puback(int id, ReasonCode reason, var text, _) -> {
+                QoS qos = lowered.get(id) ? QoS.EXACTLY_ONCE : QoS.AT_LEAST_ONCE;
+                lowered.clear(id);
+                answer(id, qos, reason, text);
             }
-            case Pubrec(int id, ReasonCode reason, _, _) -> {
-                if (isTemporary(reason)) {
-                    return false;
-                }
+            case Pubrec(int id, ReasonCode reason, var text, _) -> {
                 if (!forgotten.get(id)) {
-                    count(reason);
-                    from.write(new Pubrec(id));
+                    answer(id, QoS.EXACTLY_ONCE, reason, text);
                 }
             }
             case Pubcomp(int id, _, _, _) -> {
@@ -170,54 +206,134 @@ final class BridgeDirection {
                     forgotten.clear(id);
                 } else {
                     unfinished.clear(id);
-                    from.write(new Pubcomp(id));
+                    ends().from().write(new Pubcomp(id));
                 }
             }
             default -> throw new IllegalArgumentException("not an acknowledgement: " + packet);
         }
-        return true;
     }
 
-    /** Does not pass, and never will. */
-    void drop(QoS qos, int packetId, MqttClient from) {
-        refused("it is too large, or its topic has no valid mapping");
-        done(qos, packetId, from);
+    private void answer(int id, QoS qos, ReasonCode reason, @Nullable String text) {
+        if (!reason.isError()) {
+            counts.passed().increment();
+            settle(id, qos, ReasonCode.SUCCESS);
+            return;
+        }
+        String cause =
+                receiver() + " rejected it: " + reason + (text == null ? "" : " (" + text + ")");
+        if (reason == ReasonCode.QUOTA_EXCEEDED && ends().isIncoming()) {
+            // A subscriber's overflow policy, as for any publisher; the others have the message.
+            refused("dropped for a subscriber", cause);
+            settle(id, qos, reason);
+            return;
+        }
+        Failure failure = Failure.ofAcknowledgement(reason, isToCarillon());
+        if (failure != Failure.FINAL) {
+            retrying = true;
+            ends().report("retrying a message, because " + cause);
+        }
+        if (failure == Failure.FINAL && !ends().isIncoming() && window.forget(id)) {
+            // The queue has the message, so no copy is needed.
+            deadLetter(new Publish(IN_QUEUE, qos, false, false, id), cause);
+        } else {
+            window.rejected(id, failure, cause);
+        }
+    }
+
+    private void settle(int id, QoS qos, ReasonCode reason) {
+        acknowledge(id, qos, reason);
+        recovered();
+        window.accepted(id);
+    }
+
+    private void recovered() {
+        if (retrying) {
+            retrying = false;
+            ends().report("");
+        }
+    }
+
+    /** The receiving broker has ended the connection; see {@link RetryWindow#ended}. */
+    long lost(@Nullable ReasonCode reason, String cause) {
+        return window.ended(Failure.ofDisconnect(reason, isToCarillon()), cause);
+    }
+
+    /** The connections have ended, through no fault of a message. */
+    void end() {
+        window.ended(Failure.TEMPORARY, "");
+    }
+
+    @Override
+    public void deadLetter(Publish packet, String reason) {
+        recovered();
+        Runnable stored =
+                () -> {
+                    refused(
+                            "a dead letter (see carillonctl bridge dead-letters list " + name + ")",
+                            reason);
+                    acknowledge(packet, ReasonCode.SUCCESS);
+                };
+        if (!packet.qos().acknowledged() || !ends().deadLetter(packet, reason, stored)) {
+            drop(packet, reason);
+        }
+    }
+
+    @Override
+    public void later(long millis, Runnable task) {
+        ends().later(millis, task);
+    }
+
+    @Override
+    public void reconnect(String cause) {
+        ends().reconnect(cause);
+    }
+
+    private void drop(Publish packet, String cause) {
+        refused("dropped", cause);
+        acknowledge(packet, ReasonCode.UNSPECIFIED_ERROR);
+    }
+
+    private void acknowledge(Publish packet, ReasonCode reason) {
+        acknowledge(packet.packetId(), packet.qos(), reason);
     }
 
     /**
-     * Has the sending broker forget a message. At QoS 2 it sends PUBREL next, which the receiving
-     * one answers though it knows nothing of it.
+     * After a PUBREC without error comes PUBREL, which the receiving broker answers in any case.
      */
-    private static void done(QoS qos, int packetId, MqttClient from) {
+    private void acknowledge(int id, QoS qos, ReasonCode reason) {
+        MqttClient from = ends().from();
+        ReasonCode code = from.version().hasProperties() ? reason : ReasonCode.SUCCESS;
         switch (qos) {
             case AT_MOST_ONCE -> {}
-            case AT_LEAST_ONCE -> from.write(new Puback(packetId));
-            case EXACTLY_ONCE -> from.write(new Pubrec(packetId));
+            case AT_LEAST_ONCE -> from.write(new Puback(id, code));
+            case EXACTLY_ONCE -> from.write(new Pubrec(id, code));
+        }
+        if (code.isError()) {
+            unfinished.clear(id);
         }
     }
 
-    private static boolean isTemporary(ReasonCode reason) {
-        return reason == ReasonCode.UNSPECIFIED_ERROR
-                || reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
-    }
-
-    private void count(ReasonCode reason) {
-        if (reason.isError()) {
-            refused(reason.toString());
-        } else {
-            counts.passed().increment();
-        }
-    }
-
-    private void refused(String cause) {
+    private void refused(String fate, String cause) {
         counts.refused().increment();
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.warn(
-                    "bridge {}: dropped a message: {}; further drops on this connection are"
-                            + " only counted",
+                    "bridge {}: a message is {}: {}; logged once per connection",
                     name,
+                    fate,
                     cause);
         }
+    }
+
+    private boolean isToCarillon() {
+        return ends().isIncoming() || BridgeGreeting.isIn(ends().to().server().userProperties());
+    }
+
+    private String receiver() {
+        return ends().isIncoming() ? "this broker" : "the remote broker";
+    }
+
+    private Ends ends() {
+        return Objects.requireNonNull(ends, "not connected");
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Topic;
 import io.netty.channel.ChannelHandler;
 import java.util.Set;
@@ -23,4 +24,8 @@ public interface BridgeHost {
 
     /** Publishes a retained message of the broker's own. */
     void retain(Topic topic, String payload);
+
+    /** Stores a dead letter durably; false if the dead-letter queue is full. */
+    CompletableFuture<Boolean> deadLetter(
+            String clientId, Publish packet, boolean incoming, String reason);
 }

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class BridgeProbe implements MqttClient.User {
     }
 
     @Override
-    public void tooLarge(MqttClient from, LargePublish packet) {
+    public void unreadable(MqttClient from, Publish standIn, String cause) {
         lost(from, "expected CONNACK, but received PUBLISH");
     }
 

@@ -19,7 +19,8 @@ public record BridgeState(
      * @param here whether this node runs the bridge
      * @param connected whether both brokers are connected
      * @param remote HOST:PORT of the other broker; empty before the first try
-     * @param problem why they are not connected; empty if that is not known
+     * @param problem why they are not connected, or why messages are retried; empty if that is not
+     *     known
      * @param sinceMillis when that began, in milliseconds since the epoch
      */
     public record Status(
@@ -49,6 +50,11 @@ public record BridgeState(
 
     void connected(String remote, long nowMillis) {
         last.set(new Status(true, true, remote, "", nowMillis));
+    }
+
+    void problem(String problem) {
+        Status now = last.get();
+        last.set(new Status(now.here(), now.connected(), now.remote(), problem, now.sinceMillis()));
     }
 
     /** It is not connected, perhaps for long already. */

@@ -4,6 +4,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
@@ -93,7 +94,7 @@ final class BridgeSubscriber implements MqttClient.User {
     }
 
     @Override
-    public void tooLarge(MqttClient from, LargePublish packet) {}
+    public void unreadable(MqttClient from, Publish standIn, String cause) {}
 
     @Override
     public void writabilityChanged(MqttClient client, boolean writable) {}

@@ -1,5 +1,6 @@
 package io.carillon.bridge;
 
+import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Disconnect;
@@ -14,6 +15,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,10 @@ final class Link implements MqttClient.User {
          */
         void up(String remote);
 
-        void lost(String cause);
+        /** A negative delay stands for the usual backoff. */
+        void lost(String cause, long retryMillis);
+
+        void problem(String problem);
 
         /** The other broker does not know the private bit of bridges. */
         void refusedAsBridge();
@@ -120,19 +125,19 @@ final class Link implements MqttClient.User {
 
     @Override
     public void received(MqttClient from, Packet packet) {
-        MqttClient to = other(from);
         switch (packet) {
             case Connack connack -> connected(from, connack);
+            case Publish _, Pubrel _, Puback _, Pubrec _, Pubcomp _ when !up ->
+                    fail(name(from) + " sent a " + packet.name() + " before CONNACK");
             case Suback suback -> subscribed(from, suback);
-            case Publish publish -> direction(from).publish(publish, from, to);
-            case Pubrel pubrel -> direction(from).release(pubrel, from, to);
-            case Puback _, Pubrec _, Pubcomp _ -> {
-                if (!direction(to).answer(packet, to)) {
-                    fail(name(from) + " could not store a message; it is sent again");
-                }
-            }
+            case Publish publish -> direction(from).publish(publish);
+            case Pubrel pubrel -> direction(from).release(pubrel);
+            case Puback _, Pubrec _, Pubcomp _ -> direction(other(from)).answer(packet);
             case Disconnect(ReasonCode reason, _, String text, _, _) ->
-                    fail(name(from) + " sent DISCONNECT: " + reason + inBrackets(text));
+                    ended(
+                            from,
+                            reason,
+                            name(from) + " sent DISCONNECT: " + reason + inBrackets(text));
             case Pingresp _, Unsuback _ -> {}
             default -> fail(name(from) + " sent a " + packet.name());
         }
@@ -181,8 +186,8 @@ final class Link implements MqttClient.User {
     private void begin(MqttClient here, boolean localPresent) {
         up = true;
         late.cancel(false);
-        out.begin(remote, !localPresent);
-        in.begin(here, !remotePresent);
+        out.begin(new Ends(here, remote), !localPresent);
+        in.begin(new Ends(remote, here), !remotePresent);
         // Sent again, an old value would replace a newer one where both brokers write to a topic.
         boolean known = localPresent && remotePresent && (retainedPassed || resumes);
         setup.out().subscribe(here, known ? RetainHandling.NEVER : RetainHandling.ALWAYS);
@@ -217,8 +222,10 @@ final class Link implements MqttClient.User {
     }
 
     @Override
-    public void tooLarge(MqttClient from, LargePublish packet) {
-        direction(from).drop(packet.qos(), packet.packetId(), from);
+    public void unreadable(MqttClient from, Publish standIn, String cause) {
+        if (up) {
+            direction(from).deadLetter(standIn, cause);
+        }
     }
 
     @Override
@@ -244,13 +251,21 @@ final class Link implements MqttClient.User {
         if (remoteAsked && !remoteAnswered) {
             user.unanswered();
         }
-        fail(name(client) + ": " + cause);
+        ended(client, null, name(client) + ": " + cause);
+    }
+
+    private void ended(MqttClient by, @Nullable ReasonCode reason, String cause) {
+        fail(cause, up && !closed ? direction(other(by)).lost(reason, cause) : -1);
     }
 
     private void fail(String cause) {
+        fail(cause, -1);
+    }
+
+    private void fail(String cause, long retryMillis) {
         if (!closed) {
             end();
-            user.lost(cause);
+            user.lost(cause, retryMillis);
         }
     }
 
@@ -268,6 +283,8 @@ final class Link implements MqttClient.User {
 
     private void end() {
         closed = true;
+        out.end();
+        in.end();
         late.cancel(false);
         remote.close();
         if (local != null) {
@@ -298,5 +315,81 @@ final class Link implements MqttClient.User {
 
     private static String inBrackets(@Nullable String text) {
         return text == null ? "" : " (" + text + ")";
+    }
+
+    private final class Ends implements BridgeDirection.Ends {
+        private final MqttClient from;
+        private final MqttClient to;
+
+        Ends(MqttClient from, MqttClient to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public MqttClient from() {
+            return from;
+        }
+
+        @Override
+        public MqttClient to() {
+            return to;
+        }
+
+        @Override
+        public boolean isIncoming() {
+            return isRemote(from);
+        }
+
+        @Override
+        public boolean deadLetter(Publish packet, String reason, Runnable stored) {
+            if (setup.config().cleanStart()) {
+                return false;
+            }
+            if (closed) {
+                return true; // a write failed because the link has ended; the message comes again
+            }
+            CompletableFuture<Boolean> added =
+                    setup.home().deadLetter(setup.sessionId(), packet, isIncoming(), reason);
+            var _ =
+                    added.whenComplete(
+                            (fits, failure) ->
+                                    later(
+                                            0,
+                                            Boolean.TRUE.equals(fits)
+                                                    ? stored
+                                                    : () -> notStored(failure)));
+            return true;
+        }
+
+        private void notStored(@Nullable Throwable failure) {
+            fail(
+                    failure == null
+                            ? "its dead-letter queue is full; replay or purge it with carillonctl bridge dead-letters"
+                            : "cannot store a dead letter: " + MqttClient.text(failure));
+        }
+
+        @AnyThread
+        @Override
+        public void later(long millis, Runnable task) {
+            Runnable unlessClosed =
+                    () -> {
+                        if (!closed) {
+                            task.run();
+                            turnEnded(from);
+                        }
+                    };
+            var _ = setup.loop().schedule(unlessClosed, millis, TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public void reconnect(String cause) {
+            fail(cause);
+        }
+
+        @Override
+        public void report(String problem) {
+            user.problem(problem);
+        }
     }
 }

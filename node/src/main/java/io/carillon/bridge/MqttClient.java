@@ -2,7 +2,6 @@ package io.carillon.bridge;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.mqtt.codec.Malformation;
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.codec.PacketDecoder;
 import io.carillon.mqtt.codec.PacketEncoder;
@@ -12,6 +11,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.net.listen.channel.LingeringClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
@@ -45,8 +45,8 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
         void received(MqttClient from, Packet packet);
 
-        /** A PUBLISH came that is larger than we take; its bytes are thrown away. */
-        void tooLarge(MqttClient from, LargePublish packet);
+        /** A PUBLISH is too large or malformed; see {@link UnreadablePublish}. */
+        void unreadable(MqttClient from, Publish standIn, String cause);
 
         /** All that was read is handled. */
         void turnEnded(MqttClient client);
@@ -323,11 +323,11 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
         try {
             packet = decoder.decode(in);
         } catch (MalformedPacket e) {
-            if (e.malformation() != Malformation.PACKET_TOO_LARGE || !LargePublish.begins(in)) {
+            if (!UnreadablePublish.begins(in)) {
                 throw e;
             }
             decoder = newDecoder();
-            return skip(in);
+            return skip(in, e);
         }
         if (packet != null) {
             user.received(this, packet);
@@ -335,14 +335,21 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
         return packet != null;
     }
 
-    /** Only 5.0 servers know how much we take; ending the connection would bring it again. */
-    private boolean skip(ByteBuf in) {
-        LargePublish large = LargePublish.read(in);
-        if (large == null) {
+    /** Ending the connection would only bring the message again. */
+    private boolean skip(ByteBuf in, MalformedPacket defect) throws MalformedPacket {
+        UnreadablePublish packet = UnreadablePublish.read(in, limits.packetBytesMax(), defect);
+        if (packet == null) {
             return false;
         }
-        bytesToSkip = large.bytes();
-        user.tooLarge(this, large);
+        bytesToSkip = packet.bytes();
+        user.unreadable(
+                this,
+                packet.standIn(),
+                "this broker cannot read it: %s; the payload holds %d of the packet's %d bytes"
+                        .formatted(
+                                defect.getMessage(),
+                                packet.standIn().message().payload().length,
+                                packet.bytes()));
         return true;
     }
 

@@ -3,6 +3,7 @@ package io.carillon.bridge;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeRemoteConfig;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
@@ -10,7 +11,6 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -96,7 +96,7 @@ final class RemoteEnd {
                         true,
                         null,
                         null,
-                        UserProperties.NONE));
+                        BridgeGreeting.PROPERTIES));
     }
 
     /** Tells the other broker's clients whether the bridge is up, if that is wanted. */

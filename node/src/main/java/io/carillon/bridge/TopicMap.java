@@ -64,6 +64,10 @@ final class TopicMap {
         return known;
     }
 
+    boolean matches(Topic topic) {
+        return rules.stream().anyMatch(rule -> TopicSets.matches(rule.filter(), topic.name()));
+    }
+
     private Optional<Topic> find(String name) {
         for (Rule rule : rules) {
             if (TopicSets.matches(rule.filter(), name)) {

@@ -68,6 +68,7 @@ import io.carillon.node.certificate.NodeCertificates;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
+import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
 import io.carillon.sink.Sinks;
@@ -284,7 +285,8 @@ record AdminApi(
         new UserPublishing(publishing, core.access().access(), core.access()::identityOf)
                 .register(handlers);
 
-        new BridgeAnswers(name(), bridges, core.connectors()).register(handlers);
+        new BridgeAnswers(name(), bridges, core.connectors(), new DeadLetterQueues(shards))
+                .register(handlers);
         new ConnectorSteps(
                         core.connectors(),
                         sinks,

@@ -6,10 +6,12 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.ListenerInfo;
+import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.TopicTrie;
@@ -78,5 +80,14 @@ record BridgeHostAdapter(
         Publication publication = new Publication(message, QoS.AT_LEAST_ONCE, true, null);
         // What can't be stored now is told again with the next change.
         var _ = router.publish(publication, trie.match(topic), _ -> {});
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deadLetter(
+            String clientId, Publish packet, boolean incoming, String reason) {
+        DeadLetterQueues letters = new DeadLetterQueues(shards);
+        return incoming
+                ? letters.addIncoming(clientId, packet, reason)
+                : letters.addOutgoing(clientId, packet.packetId(), reason);
     }
 }

@@ -72,6 +72,12 @@ public record Stamp(long millis, @Nullable String client, @Nullable String user)
         }
     }
 
+    /** The message without its first stamp. */
+    public static Message removeFrom(Message message) {
+        return new Message(
+                message.topic(), message.payload(), without(message), message.expiresAtMillis());
+    }
+
     /** The properties that a queued message was published with. */
     public static MessageProperties without(Message message) {
         byte[] all = message.properties().encoded();
@@ -83,7 +89,11 @@ public record Stamp(long millis, @Nullable String client, @Nullable String user)
         byte[] all = message.properties().encoded();
         boolean has =
                 all.length >= VALUE_AT && Arrays.equals(all, 0, HEAD.length, HEAD, 0, HEAD.length);
-        return has ? VALUE_AT + Short.toUnsignedInt(ByteBuffer.wrap(all).getShort(HEAD.length)) : 0;
+        int end =
+                has
+                        ? VALUE_AT + Short.toUnsignedInt(ByteBuffer.wrap(all).getShort(HEAD.length))
+                        : 0;
+        return end <= all.length ? end : 0;
     }
 
     private static @Nullable String orNull(String name) {

@@ -2,17 +2,20 @@ package io.carillon.shard;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
+import io.carillon.record.RejectedMessage;
 import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead-letter queues in the shards that this node leads, each addressed by its sink queue. A
- * change completes when it is durable. Futures fail like those of {@link SinkQueues}.
+ * The dead-letter queues in the shards that this node leads, each addressed by the client ID of its
+ * sink queue, work queue or bridge. A change completes when it is durable. Futures fail like those
+ * of {@link SinkQueues}.
  */
 @AnyThread
 public final class DeadLetterQueues {
@@ -27,31 +30,34 @@ public final class DeadLetterQueues {
     public record Move(Queued queued, @Nullable Message letter) {}
 
     /**
-     * The result of one step of a replay or purge.
+     * The result of one step of a replay, purge or skip.
      *
      * @param nextSeq where the next step starts
-     * @param blocked true if the sink's queue has no capacity for the next message
+     * @param blocked true if the destination has no capacity for the next message
      */
     public record Progress(int count, long nextSeq, boolean blocked) {}
 
+    /** A stored dead letter. */
+    public record Letter(Queued entry, RejectedMessage rejected) {}
+
     private final Shards shards;
 
-    DeadLetterQueues(Shards shards) {
+    public DeadLetterQueues(Shards shards) {
         this.shards = shards;
     }
 
-    public CompletableFuture<DeadLetterCount> size(SinkSession queue) {
-        return call(queue, leader -> leader.size(queue));
+    public CompletableFuture<DeadLetterCount> size(String queue) {
+        return call(queue, (leader, _) -> leader.size(queue));
     }
 
     /** The position that the next dead letter gets. */
-    public CompletableFuture<Long> endSeq(SinkSession queue) {
-        return call(queue, leader -> leader.endSeq(queue));
+    public CompletableFuture<Long> endSeq(String queue) {
+        return call(queue, (leader, _) -> leader.endSeq(queue));
     }
 
     /** Some entries from a position on; none only if there are no more. */
-    public CompletableFuture<List<Queued>> read(SinkSession queue, long fromSeq, int max) {
-        return call(queue, leader -> leader.read(queue, fromSeq, Long.MAX_VALUE, max));
+    public CompletableFuture<List<Letter>> read(String queue, long fromSeq, int max) {
+        return call(queue, (leader, _) -> leader.read(queue, fromSeq, Long.MAX_VALUE, max));
     }
 
     /**
@@ -61,25 +67,51 @@ public final class DeadLetterQueues {
      * @return the moves that took place
      */
     public CompletableFuture<List<Move>> add(SinkSession queue, List<Move> moves) {
-        return call(queue, leader -> leader.add(queue, moves));
+        return call(queue.clientId(), (leader, _) -> leader.add(queue, moves));
     }
 
-    /** Moves the first page of a range to the tail of the sink's queue. */
-    public CompletableFuture<Progress> replay(SinkSession queue, long fromSeq, long toSeq) {
-        return call(queue, leader -> leader.replay(queue, fromSeq, toSeq));
+    /** Moves a message that a bridge has in flight; false if the dead-letter queue is full. */
+    public CompletableFuture<Boolean> addOutgoing(String bridge, int packetId, String reason) {
+        return call(bridge, (leader, _) -> leader.addOutgoing(bridge, packetId, reason));
+    }
+
+    /** Stores a message of a bridge's remote broker; false if the dead-letter queue is full. */
+    public CompletableFuture<Boolean> addIncoming(String bridge, Publish packet, String reason) {
+        return call(bridge, (leader, _) -> leader.addIncoming(bridge, packet, reason));
+    }
+
+    /** Moves up to a page of the oldest messages of a work queue or bridge. */
+    public CompletableFuture<Progress> skip(String queue, int max) {
+        return call(queue, (leader, admin) -> leader.skip(queue, Math.min(max, PAGE_MAX), admin));
+    }
+
+    /**
+     * Moves the first page of a range to the tail of the queue.
+     *
+     * @param sinkIsBlocked whether it is a sink that waits for room in its dead-letter queue
+     */
+    public CompletableFuture<Progress> replay(
+            String queue, long fromSeq, long toSeq, boolean sinkIsBlocked) {
+        return call(
+                queue,
+                (leader, admin) -> leader.replay(queue, fromSeq, toSeq, sinkIsBlocked, admin));
     }
 
     /** Deletes the first page of a range. */
-    public CompletableFuture<Progress> purge(SinkSession queue, long fromSeq, long toSeq) {
-        return call(queue, leader -> leader.purge(queue, fromSeq, toSeq));
+    public CompletableFuture<Progress> purge(String queue, long fromSeq, long toSeq) {
+        return call(queue, (leader, _) -> leader.purge(queue, fromSeq, toSeq));
     }
 
-    private <T> CompletableFuture<T> call(SinkSession queue, Function<LeaderDeadLetters, T> task) {
-        return shards.shard(shards.number(queue.clientId()))
+    private <T> CompletableFuture<T> call(
+            String queue, BiFunction<LeaderDeadLetters, LeaderAdmin, T> task) {
+        return shards.shard(shards.number(queue))
                 .call(
                         (leadership, result) -> {
                             LeaderDeadLetters leader = leadership.deadLetters();
-                            leader.whenDurable(task.apply(leader), result);
+                            LeaderSinks.whenDurable(
+                                    leader.shard(),
+                                    task.apply(leader, leadership.supervision()),
+                                    result);
                         });
     }
 }

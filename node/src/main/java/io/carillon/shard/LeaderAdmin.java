@@ -338,4 +338,12 @@ public final class LeaderAdmin {
         Client client = shard.clients().get(clientId);
         return client == null ? QueueKind.reservedFor(clientId) : client.kind();
     }
+
+    void kick(Client client, String cause) {
+        attachments.kick(client, cause);
+    }
+
+    void wake(Client queue) {
+        scheduler.wake(queue);
+    }
 }

@@ -4,45 +4,39 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
+import io.carillon.record.RejectedMessage.Origin;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
+import io.carillon.shard.DeadLetterQueues.Letter;
 import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.DeadLetterQueues.Progress;
 import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.DeadLetterSession;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DeadLetterQueue;
+import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.state.SinkQueue;
+import io.carillon.shard.store.ShardStopped;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@link DeadLetterQueues} on the loop of a shard that this node leads.
- *
- * <p>Both halves of a move must be in one log record. Reading a queue can close the open record, so
- * a move loads its destination, then removes (which may read first), then appends (which never
- * does).
- */
-final class LeaderDeadLetters {
+/** Implements {@link DeadLetterQueues} on the loop of a shard that this node leads. */
+record LeaderDeadLetters(ShardContext shard, Sessions sessions) {
     private static final long PAGE_BYTES = 256 * 1024;
 
-    private final ShardContext shard;
-    private final Sessions sessions;
-
-    LeaderDeadLetters(ShardContext shard, Sessions sessions) {
-        this.shard = shard;
-        this.sessions = sessions;
+    DeadLetterCount size(SinkSession queue) {
+        return size(queue.clientId());
     }
 
-    DeadLetterCount size(SinkSession queue) {
-        Client letters = find(queue);
+    DeadLetterCount size(String queueId) {
+        Client letters = find(queueId);
         if (letters == null) {
             return new DeadLetterCount(0, 0);
         }
@@ -50,31 +44,28 @@ final class LeaderDeadLetters {
         return new DeadLetterCount(size.messages(), size.bytes());
     }
 
-    long endSeq(SinkSession queue) {
-        Client letters = find(queue);
+    long endSeq(String queueId) {
+        Client letters = find(queueId);
         return letters == null ? 0 : outbox(letters).endSeq();
     }
 
-    List<Queued> read(SinkSession queue, long fromSeq, long toSeq, int max) {
-        Client letters = find(queue);
+    List<Letter> read(String queueId, long fromSeq, long toSeq, int max) {
+        Client letters = find(queueId);
         if (letters == null) {
             return List.of();
         }
-        return shard.queues()
-                .readSome(
-                        number(letters),
-                        fromSeq,
-                        toSeq,
-                        Math.min(max, DeadLetterQueues.PAGE_MAX),
-                        PAGE_BYTES);
+        boolean ofWorkQueue = letters.principal.equals(WorkQueueSpec.OWNER);
+        return page(letters, fromSeq, toSeq, max).stream()
+                .map(entry -> new Letter(entry, RejectedMessage.decode(entry, ofWorkQueue)))
+                .toList();
     }
 
     List<Move> add(SinkSession queue, List<Move> moves) {
         shard.journal().requireRoom();
         Client source = LeaderSinks.client(shard, queue);
         ClientEffects effects = new ClientEffects(shard, source);
-        Client letters =
-                moves.stream().anyMatch(move -> move.letter() != null) ? open(queue) : null;
+        DeadLetterQueue letters =
+                moves.stream().anyMatch(move -> move.letter() != null) ? open(source) : null;
         List<Move> moved = new ArrayList<>();
         for (Move move : moves) {
             Queued queued = move.queued();
@@ -84,13 +75,13 @@ final class LeaderDeadLetters {
             if (queued.seq() < outbox(source).oldestSeq()) {
                 continue;
             }
-            QueueExit exit = move.letter() == null ? QueueExit.REJECTED : QueueExit.MOVED;
-            Runnable remove = () -> outbox(source).passedOn(List.of(queued), exit, effects);
             Message letter = move.letter();
+            QueueExit exit = letter == null ? QueueExit.REJECTED : QueueExit.MOVED;
+            Runnable remove = () -> outbox(source).passedOn(List.of(queued), exit, effects);
             if (letters == null || letter == null) {
                 remove.run();
             } else {
-                move(queued, letter, letters, remove);
+                letters.add(letter, queued.qos(), queued.retain(), remove);
             }
             moved.add(move);
         }
@@ -98,43 +89,125 @@ final class LeaderDeadLetters {
         return moved;
     }
 
-    Progress replay(SinkSession queue, long fromSeq, long toSeq) {
-        shard.journal().requireRoom();
-        Client sink = LeaderSinks.client(shard, queue);
-        Client letters = find(queue);
-        List<Queued> page = read(queue, fromSeq, toSeq, DeadLetterQueues.PAGE_MAX);
-        if (letters == null || page.isEmpty()) {
+    boolean addOutgoing(String bridgeId, int packetId, String reason) {
+        Client bridge = writable(bridgeId);
+        DeadLetterQueue letters = open(bridge);
+        for (Queued entry : outbox(bridge).readInFlight(packetId)) {
+            Message message = entry.message();
+            if (message != null) {
+                return letters.offer(
+                        message,
+                        entry.qos(),
+                        entry.retain(),
+                        reason,
+                        Origin.BRIDGE,
+                        () ->
+                                outbox(bridge)
+                                        .removeInFlight(
+                                                packetId,
+                                                QueueExit.MOVED,
+                                                new ClientEffects(shard, bridge)));
+            }
+        }
+        throw new ShardStopped("the message is no longer in flight");
+    }
+
+    boolean addIncoming(String bridgeId, Publish packet, String reason) {
+        return open(writable(bridgeId))
+                .offer(
+                        packet.message(),
+                        packet.qos(),
+                        packet.retain(),
+                        reason,
+                        Origin.REMOTE,
+                        () -> {});
+    }
+
+    Progress skip(String queueId, int max, LeaderAdmin admin) {
+        Client queue = writable(queueId);
+        DeadLetterQueue letters = open(queue);
+        JobDispatcher jobs = queue.requireSubscriber().dispatcher;
+        int count = 0;
+        if (jobs != null) {
+            count = jobs.skip(max);
+        } else if (queue.kind() == QueueKind.BRIDGE && outbox(queue).size().messages() > 0) {
+            // Otherwise the bridge would keep retrying its copies.
+            admin.kick(queue, "an operator skipped messages");
+            count = skip(queue, letters, max);
+        }
+        return new Progress(count, 0, count < max && letters.isFull());
+    }
+
+    private int skip(Client bridge, DeadLetterQueue letters, int max) {
+        ClientEffects effects = new ClientEffects(shard, bridge);
+        int count = 0;
+        List<Queued> page = page(bridge, 0, Long.MAX_VALUE, max);
+        // The remote broker has those that only wait for PUBCOMP.
+        while (!page.isEmpty() && page.stream().allMatch(Queued::released)) {
+            page = page(bridge, page.getLast().seq() + 1, Long.MAX_VALUE, max);
+        }
+        for (Queued entry : page) {
+            Message message = entry.message();
+            if (message != null
+                    && letters.offer(
+                            message,
+                            entry.qos(),
+                            entry.retain(),
+                            DeadLetterQueue.SKIPPED,
+                            Origin.BRIDGE,
+                            () -> outbox(bridge).remove(entry, QueueExit.MOVED, effects))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    Progress replay(
+            String queueId, long fromSeq, long toSeq, boolean sinkIsBlocked, LeaderAdmin admin) {
+        List<Letter> page = read(queueId, fromSeq, toSeq, DeadLetterQueues.PAGE_MAX);
+        if (page.isEmpty()) {
             return new Progress(0, toSeq, false);
         }
-        ClientEffects effects = new ClientEffects(shard, letters);
+        Client queue = writable(queueId);
+        Outbox outbox = outbox(queue);
+        DeadLetterQueue letters = open(queue);
+        // Two full queues would wait for each other. A move does not add to their sum.
+        boolean mayOverfill =
+                queue.kind() == QueueKind.SINK
+                        ? sinkIsBlocked
+                        : letters.isFull() && !outbox.limits().dropOldest();
         int count = 0;
-        for (Queued entry : page) {
-            Message message = RejectedMessage.decode(entry).message();
-            if (outbox(sink).isCrowded() || outbox(sink).isFullFor(message.bytes())) {
-                return new Progress(count, entry.seq(), true);
+        for (Letter letter : page) {
+            Message message = letter.rejected().message();
+            if (letter.rejected().origin() == Origin.REMOTE) {
+                continue;
             }
-            long seq =
-                    move(
-                            entry,
-                            message,
-                            sink,
-                            () -> outbox(letters).remove(entry, QueueExit.MOVED, effects));
-            SinkQueue reader = Objects.requireNonNull(sink.sink());
+            boolean full =
+                    outbox.isFullFor(message.bytes())
+                            || (queue.kind() != QueueKind.WORK_QUEUE && outbox.isCrowded());
+            if (full && !mayOverfill) {
+                return new Progress(count, letter.entry().seq(), true);
+            }
+            long seq = outbox.endSeq();
+            letters.restore(letter.entry(), message);
             shard.journal()
                     .whenDurable(
                             () -> {
-                                outbox(sink).committed(seq);
-                                reader.wake();
+                                outbox.committed(seq);
+                                admin.wake(queue);
                             });
             count++;
         }
-        return new Progress(count, page.getLast().seq() + 1, false);
+        return new Progress(count, page.getLast().entry().seq() + 1, false);
     }
 
-    Progress purge(SinkSession queue, long fromSeq, long toSeq) {
+    Progress purge(String queueId, long fromSeq, long toSeq) {
         shard.journal().requireRoom();
-        Client letters = find(queue);
-        List<Queued> page = read(queue, fromSeq, toSeq, DeadLetterQueues.PAGE_MAX);
+        Client letters = find(queueId);
+        List<Queued> page =
+                letters == null
+                        ? List.of()
+                        : page(letters, fromSeq, toSeq, DeadLetterQueues.PAGE_MAX);
         if (letters == null || page.isEmpty()) {
             return new Progress(0, toSeq, false);
         }
@@ -143,50 +216,48 @@ final class LeaderDeadLetters {
         return new Progress(page.size(), page.getLast().seq() + 1, false);
     }
 
-    <T> void whenDurable(T value, CompletableFuture<T> result) {
-        LeaderSinks.whenDurable(shard, value, result);
+    private List<Queued> page(Client client, long fromSeq, long toSeq, int max) {
+        return shard.queues()
+                .readSome(
+                        client.requireSubscriber().session().row().session(),
+                        fromSeq,
+                        toSeq,
+                        Math.min(max, DeadLetterQueues.PAGE_MAX),
+                        PAGE_BYTES);
     }
 
-    /** Returns the message's position in the destination, which must have capacity for it. */
-    private long move(Queued entry, Message message, Client destination, Runnable remove) {
-        long seq = outbox(destination).endSeq();
-        shard.queues().begin(message, false, false);
-        remove.run();
-        Queued added =
-                outbox(destination)
-                        .offer(
-                                message,
-                                entry.qos(),
-                                entry.retain(),
-                                Publish.NO_IDENTIFIERS,
-                                null,
-                                new ClientEffects(shard, destination));
-        shard.queues().add(number(destination), Objects.requireNonNull(added));
-        return seq;
+    private Client writable(String queueId) {
+        shard.journal().requireRoom();
+        Client queue = shard.clients().get(queueId);
+        if (queue == null || !queue.kind().isInternal()) {
+            throw new ShardStopped(
+                    queueId
+                            + " has no stored queue: it was deleted, is not open yet, or is a bridge with cleanStart");
+        }
+        return queue;
     }
 
-    private Client open(SinkSession queue) {
-        Client known = find(queue);
-        return known != null
-                ? known
-                : sessions.openInternal(clientId(queue), DeadLetterSession.OWNER);
+    private DeadLetterQueue open(Client queue) {
+        Client letters = find(queue.id);
+        if (letters == null && queue.kind() == QueueKind.WORK_QUEUE) {
+            throw new ShardStopped("the work queue is not open; see carillonctl work-queue list");
+        } else if (letters == null) {
+            letters = sessions.openInternal(clientId(queue.id), DeadLetterSession.OWNER);
+        }
+        return new DeadLetterQueue(shard, queue.requireSubscriber(), letters.requireSubscriber());
     }
 
-    /** Null until the queue has had a dead letter. */
-    private @Nullable Client find(SinkSession queue) {
-        return shard.clients().get(clientId(queue));
+    /** Null until a sink or bridge has had a dead letter. */
+    private @Nullable Client find(String queueId) {
+        Client letters = shard.clients().get(clientId(queueId));
+        return letters != null && letters.kind() == QueueKind.DEAD_LETTERS ? letters : null;
     }
 
-    private String clientId(SinkSession queue) {
-        return DeadLetterSession.clientId(
-                queue.clientId(), id -> Shards.number(id, shard.shardCount()));
+    private String clientId(String queueId) {
+        return DeadLetterSession.clientId(queueId, id -> Shards.number(id, shard.shardCount()));
     }
 
     private static Outbox outbox(Client client) {
         return client.requireSubscriber().session().outbox();
-    }
-
-    private static long number(Client client) {
-        return client.requireSubscriber().session().row().session();
     }
 }

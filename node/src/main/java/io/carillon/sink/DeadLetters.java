@@ -16,6 +16,7 @@ import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.api.SinkMessage;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class DeadLetters {
             List<Rejected> page =
                     rejected.subList(
                             from, Math.min(rejected.size(), from + DeadLetterQueues.PAGE_MAX));
-            List<Move> moves = plan(page, await(queues.size(queue)));
+            List<Move> moves = plan(page, await(queues.size(queue.clientId())));
             if (moves.isEmpty()) {
                 throw new IOException(
                         "the dead-letter queue is full: replay or purge it with carillonctl sink dead-letters, or raise the limits in sinks.%s.deadLetterQueue"
@@ -89,7 +90,7 @@ final class DeadLetters {
                         new RejectedMessage(
                                         Objects.requireNonNull(queued.message()),
                                         sink.clock().millis(),
-                                        propertyValue(each.reason()))
+                                        each.reason())
                                 .encode();
                 bytes += letter.bytes();
             } else if (limits.enabled() && sink.config().whenFull() == WhenFull.SLOW) {
@@ -111,8 +112,8 @@ final class DeadLetters {
         Optional<Topic> topic = sink.config().deadLetters();
         // A dead letter of a dead letter could loop between two sinks.
         if (topic.isEmpty()
-                || Objects.toString(rejected.message().stamp().client(), "")
-                        .startsWith(SinkSession.PREFIX)) {
+                || QueueKind.reservedFor(Objects.toString(rejected.message().stamp().client(), ""))
+                        == QueueKind.SINK) {
             return;
         }
         Publication letter =
@@ -120,7 +121,7 @@ final class DeadLetters {
                         letter(topic.get(), rejected.message(), rejected.reason()),
                         QoS.AT_LEAST_ONCE,
                         false,
-                        SinkSession.PREFIX + sink.name());
+                        QueueKind.SINK.clientId(sink.name()));
         PublishOutcome outcome = await(sink.host().publish(letter));
         // A subscriber's full queue is that subscriber's loss.
         if (outcome.needsRetry()) {

@@ -1,8 +1,6 @@
 package io.carillon.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.packet.Message;
@@ -17,6 +15,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +32,43 @@ final class BridgeDirectionTest {
     private final End from = new End(MqttVersion.V5, 1_000, QoS.EXACTLY_ONCE);
     private final End to = new End(MqttVersion.V3_1_1, 1_000, QoS.EXACTLY_ONCE);
 
-    BridgeDirectionTest() throws MalformedPacket {}
+    private final List<Runnable> storing = new ArrayList<>();
+    private final List<Runnable> timers = new ArrayList<>();
+
+    BridgeDirectionTest() throws MalformedPacket {
+        begin(to, false);
+    }
+
+    private void begin(End receiver, boolean newSession) {
+        direction.end();
+        direction.begin(new Ends(from.client, receiver.client, false, storing, timers), newSession);
+    }
+
+    private record Ends(
+            MqttClient from,
+            MqttClient to,
+            boolean isIncoming,
+            List<Runnable> storing,
+            List<Runnable> timers)
+            implements BridgeDirection.Ends {
+        @Override
+        public boolean deadLetter(Publish packet, String reason, Runnable stored) {
+            return storing.add(stored);
+        }
+
+        @Override
+        public void later(long millis, Runnable task) {
+            timers.add(task);
+        }
+
+        @Override
+        public void reconnect(String cause) {
+            throw new AssertionError(cause);
+        }
+
+        @Override
+        public void report(String problem) {}
+    }
 
     private static Publish publish(String topic, QoS qos, int packetId) {
         return new Publish(Message.of(Topic.of(topic), new byte[1]), qos, true, false, packetId);
@@ -42,14 +77,14 @@ final class BridgeDirectionTest {
     /** Nothing is acknowledged before the other broker has it. */
     @Test
     void aMessageKeepsItsIdentifier() throws MalformedPacket {
-        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7));
         assertEquals(List.of(publish("b/x", QoS.EXACTLY_ONCE, 7)), to.sent());
         assertEquals(List.of(), from.sent());
-        assertTrue(direction.answer(new Pubrec(7), from.client));
+        direction.answer(new Pubrec(7));
         assertEquals(List.of(new Pubrec(7)), from.sent());
-        direction.release(new Pubrel(7), from.client, to.client);
+        direction.release(new Pubrel(7));
         assertEquals(List.of(new Pubrel(7)), to.sent());
-        assertTrue(direction.answer(new Pubcomp(7), from.client));
+        direction.answer(new Pubcomp(7));
         assertEquals(List.of(new Pubcomp(7)), from.sent());
         assertEquals(1, counts.passed().sum());
     }
@@ -57,10 +92,11 @@ final class BridgeDirectionTest {
     @Test
     void aBrokerWithoutQos2GetsQos1() throws MalformedPacket {
         End small = new End(MqttVersion.V5, 1_000, QoS.AT_LEAST_ONCE);
-        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, small.client);
+        begin(small, false);
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7));
         assertEquals(QoS.AT_LEAST_ONCE, ((Publish) small.sent().getFirst()).qos());
-        direction.answer(new Puback(7), from.client);
-        direction.release(new Pubrel(7), from.client, small.client);
+        direction.answer(new Puback(7));
+        direction.release(new Pubrel(7));
         assertEquals(List.of(new Pubrec(7), new Pubcomp(7)), from.sent());
         assertEquals(List.of(), small.sent());
     }
@@ -68,18 +104,23 @@ final class BridgeDirectionTest {
     /** What can't pass is done with, so that it does not come again for ever. */
     @Test
     void whatIsNotForThereIsDropped() throws MalformedPacket {
-        direction.publish(publish("c", QoS.AT_LEAST_ONCE, 1), from.client, to.client);
-        direction.publish(
-                publish("a/1/2/3/4/5/6/7/8/9", QoS.AT_LEAST_ONCE, 2), from.client, to.client);
-        assertEquals(List.of(new Puback(1), new Puback(2)), from.sent());
+        direction.publish(publish("c", QoS.AT_LEAST_ONCE, 1));
+        direction.publish(publish("a/1/2/3/4/5/6/7/8/9", QoS.AT_LEAST_ONCE, 2));
+        assertEquals(List.of(new Puback(1, ReasonCode.UNSPECIFIED_ERROR)), from.sent());
+        storing.removeFirst().run();
+        assertEquals(List.of(new Puback(2)), from.sent());
         assertEquals(List.of(), to.sent());
         assertEquals(2, counts.refused().sum());
     }
 
     @Test
     void aRefusalIsFinalUnlessTheBrokerMayDoBetterLater() throws MalformedPacket {
-        assertTrue(direction.answer(new Puback(1, ReasonCode.NOT_AUTHORIZED), from.client));
-        assertFalse(direction.answer(new Puback(2, ReasonCode.UNSPECIFIED_ERROR), from.client));
+        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 1));
+        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 2));
+        direction.answer(new Puback(1, ReasonCode.NOT_AUTHORIZED));
+        direction.answer(new Puback(2, ReasonCode.UNSPECIFIED_ERROR));
+        assertEquals(List.of(), from.sent());
+        storing.forEach(Runnable::run);
         assertEquals(List.of(new Puback(1)), from.sent());
         assertEquals(1, counts.refused().sum());
     }
@@ -87,23 +128,24 @@ final class BridgeDirectionTest {
     /** Else its next message under an old identifier would be taken for a repeat. */
     @Test
     void exchangesThatTheSenderForgotAreFinishedForIt() throws MalformedPacket {
-        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7));
         to.sent();
-        direction.begin(to.client, true);
-        direction.publish(publish("a/y", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        begin(to, true);
+        direction.publish(publish("a/y", QoS.EXACTLY_ONCE, 7));
         assertEquals(
                 List.<Packet>of(new Pubrel(7), publish("b/y", QoS.EXACTLY_ONCE, 7)), to.sent());
-        direction.answer(new Pubcomp(7), from.client);
+        direction.answer(new Pubcomp(7));
         assertEquals(List.of(), from.sent());
-        direction.answer(new Pubrec(7), from.client);
-        direction.answer(new Pubcomp(7), from.client);
+        direction.answer(new Pubrec(7));
+        direction.answer(new Pubcomp(7));
         assertEquals(List.of(new Pubrec(7), new Pubcomp(7)), from.sent());
     }
 
     @Test
     void aMessagePassesOnce() throws MalformedPacket {
         End far = new End(MqttVersion.V5, 1_000, QoS.EXACTLY_ONCE);
-        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 1), from.client, far.client);
+        begin(far, false);
+        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 1));
         Publish marked = (Publish) far.sent().getFirst();
         Message back =
                 new Message(
@@ -111,10 +153,30 @@ final class BridgeDirectionTest {
                         marked.message().payload(),
                         marked.message().properties(),
                         Message.NEVER);
-        direction.publish(
-                new Publish(back, QoS.AT_LEAST_ONCE, false, false, 2), from.client, far.client);
+        direction.publish(new Publish(back, QoS.AT_LEAST_ONCE, false, false, 2));
         assertEquals(List.of(), far.sent());
         assertEquals(List.of(new Puback(2)), from.sent());
         assertEquals(1, counts.loops().sum());
+    }
+
+    @Test
+    void aFullBrokerOnlyCausesRetriesAndThenGetsAllInOrder() throws MalformedPacket {
+        for (int id = 1; id <= 3; id++) {
+            direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, id));
+        }
+        for (int round = 0; round < 50; round++) {
+            answerAll(ReasonCode.QUOTA_EXCEEDED);
+            timers.removeFirst().run();
+        }
+        assertEquals(List.of(), from.sent());
+        answerAll(ReasonCode.SUCCESS);
+        assertEquals(List.of(new Puback(1), new Puback(2), new Puback(3)), from.sent());
+        assertEquals(List.of(), storing);
+    }
+
+    private void answerAll(ReasonCode reason) throws MalformedPacket {
+        for (List<Packet> sent = to.sent(); !sent.isEmpty(); sent = to.sent()) {
+            sent.forEach(each -> direction.answer(new Puback(((Publish) each).packetId(), reason)));
+        }
     }
 }

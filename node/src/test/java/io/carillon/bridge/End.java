@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -90,7 +91,7 @@ final class End implements MqttClient.User {
     }
 
     @Override
-    public void tooLarge(MqttClient from, LargePublish packet) {
+    public void unreadable(MqttClient from, Publish packet, String cause) {
         events.add(packet);
     }
 

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ final class MqttClientTest {
         End end = new End(MqttVersion.V3_1_1, 100, QoS.EXACTLY_ONCE);
         Message message = Message.of(Topic.of("a"), new byte[1_000]);
         ByteBuf large = end.encode(new Publish(message, QoS.AT_LEAST_ONCE, false, false, 9));
-        long size = large.readableBytes();
+        Message head = Message.of(Topic.of("$unreadable"), ByteBufUtil.getBytes(large, 0, 100));
         while (large.readableBytes() > 10) {
             end.receive(large.readRetainedSlice(7));
         }
@@ -30,7 +31,8 @@ final class MqttClientTest {
         large.writeBytes(next);
         end.receive(large);
         assertEquals(
-                List.of(new LargePublish(size, QoS.AT_LEAST_ONCE, 9), new Puback(3)), end.events);
+                List.of(new Publish(head, QoS.AT_LEAST_ONCE, false, false, 9), new Puback(3)),
+                end.events);
     }
 
     @Test

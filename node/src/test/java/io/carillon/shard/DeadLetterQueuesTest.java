@@ -48,7 +48,10 @@ class DeadLetterQueuesTest {
     }
 
     private List<String> letters() {
-        return payloads(result(node, queues().read(SINK, 0, 500)));
+        return payloads(
+                result(node, queues().read(SINK.clientId(), 0, 500)).stream()
+                        .map(DeadLetterQueues.Letter::entry)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -59,7 +62,7 @@ class DeadLetterQueuesTest {
             var _ = queues().add(SINK, moves());
             if (replay) {
                 node.run();
-                var _ = queues().replay(SINK, 0, 300);
+                var _ = queues().replay(SINK.clientId(), 0, 300, false);
             }
             node.runWithoutSync();
             node = node.crashKeeping(Math.min(kept, node.memory.unsyncedBatches()));
@@ -85,12 +88,19 @@ class DeadLetterQueuesTest {
     void replayStopsAtAFullQueue() {
         start(4);
         result(node, queues().add(SINK, moves()));
-        assertEquals(1, result(node, queues().purge(SINK, 1, 2)).count());
+        assertEquals(1, result(node, queues().purge(SINK.clientId(), 1, 2)).count());
         node = node.reopen(0, TestSinks.settings(SINK.clientId()), store -> store);
         node.run();
-        assertEquals(new Progress(2, 3, true), result(node, queues().replay(SINK, 0, 4)));
+        assertEquals(
+                new Progress(2, 3, true),
+                result(node, queues().replay(SINK.clientId(), 0, 4, false)));
         assertEquals(List.of("000", "002"), payloads(read(node, SINK)));
         assertEquals(List.of("003"), letters());
-        assertEquals(1, result(node, queues().size(SINK)).messages());
+        assertEquals(1, result(node, queues().size(SINK.clientId())).messages());
+
+        assertEquals(
+                new Progress(1, 4, false),
+                result(node, queues().replay(SINK.clientId(), 0, 4, true)));
+        assertEquals(List.of("000", "002", "003"), payloads(read(node, SINK)));
     }
 }

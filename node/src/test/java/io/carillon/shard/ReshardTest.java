@@ -245,7 +245,9 @@ class ReshardTest {
         reshard();
 
         assertEquals(1, TestSinks.read(node, sink).getFirst().seq());
-        TestSinks.result(node, new SinkQueues(node.shards).deadLetters().replay(sink, 0, 1));
+        TestSinks.result(
+                node,
+                new SinkQueues(node.shards).deadLetters().replay(sink.clientId(), 0, 1, false));
         assertEquals(List.of("good", "bad"), TestSinks.drain(node, sink));
     }
 

@@ -283,9 +283,10 @@ class WorkQueueTest {
     static int replay(TestNode node) {
         WorkQueueSpec spec = node.shards.features().workQueues().all().getFirst();
         return TestSinks.result(
-                node,
-                node.shards.adminCommit(
-                        spec.shard(), leader -> leader.workQueues().replay(spec, Long.MAX_VALUE)));
+                        node,
+                        new DeadLetterQueues(node.shards)
+                                .replay(spec.queueId(), 0, Long.MAX_VALUE, false))
+                .count();
     }
 
     private void publish(int count) {

@@ -12,6 +12,7 @@ import io.carillon.api.v1.BrowseTopicsRequest;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ConnectorServiceGrpc;
+import io.carillon.api.v1.DeadLetterServiceGrpc;
 import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
@@ -89,6 +90,7 @@ public final class Permissions {
                 ConnectorServiceGrpc.getGetWorkQueueMethod(),
                 SinkServiceGrpc.getGetSinkSchemaMethod(),
                 SinkServiceGrpc.getListDeadLettersMethod(),
+                DeadLetterServiceGrpc.getListDeadLettersMethod(),
                 MaintenanceServiceGrpc.getGetConfigurationMethod(),
                 MaintenanceServiceGrpc.getListLogLevelsMethod(),
                 MaintenanceServiceGrpc.getListBackupsMethod(),
@@ -108,6 +110,7 @@ public final class Permissions {
                 SinkServiceGrpc.getPauseSinkMethod(),
                 SinkServiceGrpc.getResumeSinkMethod(),
                 SinkServiceGrpc.getReplayDeadLettersMethod(),
+                DeadLetterServiceGrpc.getReplayDeadLettersMethod(),
                 WorkQueueServiceGrpc.getReplayWorkQueueMethod(),
                 MaintenanceServiceGrpc.getSetLogLevelMethod(),
                 MaintenanceServiceGrpc.getReloadCertificatesMethod(),
@@ -145,8 +148,11 @@ public final class Permissions {
                 TokenServiceGrpc.getPutTokenMethod(),
                 TokenServiceGrpc.getRevokeTokenMethod(),
                 SinkServiceGrpc.getGetDeadLetterMethod(),
+                DeadLetterServiceGrpc.getGetDeadLetterMethod(),
                 SinkServiceGrpc.getPurgeDeadLettersMethod(),
+                DeadLetterServiceGrpc.getPurgeDeadLettersMethod(),
                 SinkServiceGrpc.getSkipSinkMessagesMethod(),
+                DeadLetterServiceGrpc.getSkipMessagesMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
                 BackupServiceGrpc.getBackupClusterMethod(),

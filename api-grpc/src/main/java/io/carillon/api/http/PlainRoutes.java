@@ -73,6 +73,11 @@ final class PlainRoutes {
                     query(GET, "sinks", "SinkService/ListSinks"),
                     query(GET, "dead-letters/{name}", "SinkService/ListDeadLetters"),
                     query(DELETE, "dead-letters/{name}", "SinkService/PurgeDeadLetters"),
+                    query(
+                            POST,
+                            "dead-letters/{name}/replay",
+                            "DeadLetterService/ReplayDeadLetters"),
+                    query(POST, "dead-letters/{name}/skip", "DeadLetterService/SkipMessages"),
                     query(GET, "bridges", "BridgeService/ListBridges"),
                     query(GET, "connectors", "ConnectorService/ListConnectors"),
                     query(GET, "connector-keys", "ConnectorService/ListConnectorKeys"),

@@ -1,7 +1,7 @@
 package io.carillon.api.server;
 
+import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Bridge;
 import io.carillon.api.v1.BridgeServiceGrpc.BridgeServiceImplBase;
 import io.carillon.api.v1.ListBridgesRequest;
@@ -21,20 +21,23 @@ final class BridgeApi extends BridgeServiceImplBase {
     @Override
     public void listBridges(
             ListBridgesRequest request, StreamObserver<ListBridgesResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setListBridges(request).build();
-        Reply.one(
-                caller,
-                () -> {
-                    Map<String, Bridge> all = new TreeMap<>();
-                    for (NodeAnswer answer : nodes.ask(question).understood().answers().values()) {
-                        for (Bridge bridge : answer.getBridges().getBridgesList()) {
-                            all.merge(
-                                    bridge.getName(),
-                                    bridge,
-                                    (one, other) -> other.getNode().isEmpty() ? one : other);
-                        }
-                    }
-                    return ListBridgesResponse.newBuilder().addAllBridges(all.values()).build();
-                });
+        Reply.one(caller, () -> list(nodes));
+    }
+
+    static ListBridgesResponse list(NodeFanOut nodes) throws Refused {
+        Map<String, Bridge> all = new TreeMap<>();
+        for (NodeAnswer answer :
+                nodes.ask(ListBridgesRequest.getDefaultInstance())
+                        .understood()
+                        .answers()
+                        .values()) {
+            for (Bridge bridge : answer.getBridges().getBridgesList()) {
+                all.merge(
+                        bridge.getName(),
+                        bridge,
+                        (one, other) -> other.getNode().isEmpty() ? one : other);
+            }
+        }
+        return ListBridgesResponse.newBuilder().addAllBridges(all.values()).build();
     }
 }

@@ -2,7 +2,6 @@ package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
-import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Role;
 import io.carillon.api.between.DeadLetterPage;
@@ -27,7 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The dead-letter calls for one sink. They visit its queues in order, each at its leader. Blocks.
+ * The dead-letter calls for one sink, work queue or bridge. They visit its queues in order, each at
+ * its leader. Blocks.
  */
 final class DeadLetterCalls {
     private static final long CALL_SECONDS = 3;
@@ -37,7 +37,10 @@ final class DeadLetterCalls {
     private static final Pattern TOKEN = Pattern.compile("(\\d{1,3})-(\\d{1,18})-(\\d{1,18})");
 
     private final NodeFanOut nodes;
-    private final Sink sink;
+    private final String kind;
+    private final String name;
+    private final List<String> queueIds;
+    private final List<Sink.Queue> queues;
     private final int queueCount;
 
     /**
@@ -46,10 +49,18 @@ final class DeadLetterCalls {
      */
     private record Range(int queue, long from, long to) {}
 
-    DeadLetterCalls(NodeFanOut nodes, Sink sink, int queueCount) {
+    DeadLetterCalls(
+            NodeFanOut nodes,
+            String kind,
+            String name,
+            List<String> queueIds,
+            List<Sink.Queue> queues) {
         this.nodes = nodes;
-        this.sink = sink;
-        this.queueCount = queueCount;
+        this.kind = kind;
+        this.name = name;
+        this.queueIds = queueIds;
+        this.queues = queues;
+        this.queueCount = queueIds.size();
     }
 
     ListDeadLettersResponse list(ListDeadLettersRequest request, Role role) throws Refused {
@@ -105,6 +116,9 @@ final class DeadLetterCalls {
     }
 
     private Sink.Queue mostBlockedQueue() throws Refused {
+        if (!kind.equals("sink")) {
+            return queue(0);
+        }
         List<Sink.Queue> all = new ArrayList<>();
         for (int index = 0; index < queueCount; index++) {
             all.add(queue(index));
@@ -119,21 +133,18 @@ final class DeadLetterCalls {
                         () ->
                                 new Refused(
                                         Code.FAILED_PRECONDITION,
-                                        "sink "
-                                                + sink.getName()
-                                                + " has no queued message to skip"));
+                                        "sink " + name + " has no queued message to skip"));
     }
 
     private Sink.Queue namedQueue(String clientId) throws Refused {
         for (int index = 0; index < queueCount; index++) {
-            if (clientId.equals(InternalSessions.sinkQueue(sink.getName(), index))) {
+            if (clientId.equals(queueIds.get(index))) {
                 return queue(index);
             }
         }
         throw new Refused(
                 Code.NOT_FOUND,
-                "there is no queue %s; see carillonctl sink show %s"
-                        .formatted(clientId, sink.getName()));
+                "there is no queue %s; %s %s has %s".formatted(clientId, kind, name, queueIds));
     }
 
     private DeadLetterProgress change(
@@ -141,7 +152,11 @@ final class DeadLetterCalls {
             throws Refused {
         if (!selection.getId().isEmpty()) {
             if (step(parseId(selection.getId()), action, 0).getChanged() == 0) {
-                throw notFound(selection.getId());
+                throw get(selection.getId()).getIncoming()
+                        ? new Refused(
+                                Code.FAILED_PRECONDITION,
+                                "it came from the remote broker and cannot be replayed; correct it, send it with carillonctl publish, and purge it")
+                        : notFound(selection.getId());
             }
             return DeadLetterProgress.newBuilder().setMessages(1).build();
         }
@@ -166,11 +181,12 @@ final class DeadLetterCalls {
         if (page.getBlocked()) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
-                    "replay stopped after %d messages because %s is nearly full; the rest remain dead letters. Replay again when the queue has drained, or raise the limits in sinks.%s.queue"
+                    "replay stopped after %d messages because %s is nearly full; the rest remain dead letters. Replay again when the queue has drained, or raise the queue limits of %s %s"
                             .formatted(
                                     changedBefore + page.getChanged(),
                                     page.getRest().getQueue(),
-                                    sink.getName()));
+                                    kind,
+                                    name));
         }
         return page;
     }
@@ -196,9 +212,9 @@ final class DeadLetterCalls {
     }
 
     private Sink.Queue queue(int index) throws Refused {
-        String clientId = InternalSessions.sinkQueue(sink.getName(), index);
-        return sink.getQueuesList().stream()
-                .filter(each -> each.getClientId().equals(clientId))
+        String clientId = queueIds.get(index);
+        return queues.stream()
+                .filter(each -> each.getClientId().equals(clientId) && !each.getNode().isEmpty())
                 .findFirst()
                 .orElseThrow(
                         () ->
@@ -238,8 +254,8 @@ final class DeadLetterCalls {
         if (!parts.matches()) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "the id of a dead letter looks like 0-17; see carillonctl sink dead-letters list "
-                            + sink.getName());
+                    "the id of a dead letter looks like 0-17; see carillonctl %s dead-letters list %s"
+                            .formatted(kind, name));
         }
         int queue = Integer.parseInt(parts.group(1));
         if (queue >= queueCount) {
@@ -252,7 +268,7 @@ final class DeadLetterCalls {
     private Refused notFound(String id) {
         return new Refused(
                 Code.NOT_FOUND,
-                "sink %s has no dead letter %s; it may have been replayed or purged"
-                        .formatted(sink.getName(), id));
+                "%s %s has no dead letter %s; it may have been replayed or purged"
+                        .formatted(kind, name, id));
     }
 }

@@ -43,6 +43,7 @@ record Services(
                         new DiagnosisApi(nodes),
                         new BridgeApi(nodes),
                         new SinkApi(nodes),
+                        new DeadLetterApi(nodes),
                         new ImportApi(nodes),
                         new HealthApi(nodes),
                         ProtoReflectionServiceV1.newInstance());

@@ -3,7 +3,6 @@ package io.carillon.api.server;
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
-import io.carillon.api.access.Role;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.DeadLetter;
@@ -86,39 +85,34 @@ final class SinkApi extends SinkServiceImplBase {
     @Override
     public void listDeadLetters(
             ListDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> caller) {
-        Role role = AuthInterceptor.CALLER.get().role();
-        Reply.one(caller, () -> deadLetters(request.getName()).list(request, role));
+
+        new DeadLetterApi(nodes).listDeadLetters(request, caller);
     }
 
     @Override
     public void getDeadLetter(GetDeadLetterRequest request, StreamObserver<DeadLetter> caller) {
-        Reply.one(caller, () -> deadLetters(request.getName()).get(request.getId()));
+        new DeadLetterApi(nodes).getDeadLetter(request, caller);
     }
 
     @Override
     public void replayDeadLetters(
             DeadLetterSelection request, StreamObserver<DeadLetterProgress> caller) {
-        Reply.one(caller, () -> deadLetters(request.getName()).replay(request));
+        new DeadLetterApi(nodes).replayDeadLetters(request, caller);
     }
 
     @Override
     public void purgeDeadLetters(
             DeadLetterSelection request, StreamObserver<DeadLetterProgress> caller) {
-        Reply.one(caller, () -> deadLetters(request.getName()).purge(request));
+        new DeadLetterApi(nodes).purgeDeadLetters(request, caller);
     }
 
     @Override
     public void skipSinkMessages(
             SkipSinkMessagesRequest request, StreamObserver<SkipSinkMessagesResponse> caller) {
-        Reply.one(caller, () -> deadLetters(request.getName()).skip(request));
+        new DeadLetterApi(nodes).skipMessages(request, caller);
     }
 
-    private DeadLetterCalls deadLetters(String name) throws Refused {
-        Sink sink = find(name);
-        return new DeadLetterCalls(nodes, sink, parallel(sink));
-    }
-
-    private Sink find(String name) throws Refused {
+    Sink find(String name) throws Refused {
         Map<String, Sink> sinks = sinks();
         Sink sink = sinks.get(name);
         if (sink == null) {
@@ -213,7 +207,7 @@ final class SinkApi extends SinkServiceImplBase {
         return all.build();
     }
 
-    private static int parallel(Sink sink) {
+    static int parallel(Sink sink) {
         return sink.getQueuesList().stream().mapToInt(Sink.Queue::getParallel).max().orElse(1);
     }
 }

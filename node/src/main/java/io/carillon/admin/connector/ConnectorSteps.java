@@ -77,8 +77,10 @@ public record ConnectorSteps(
         if (!Await.answer(queues.leads(clientId))) {
             return List.of();
         }
+        long letters = Await.answer(queues.deadLetters().size(clientId)).messages();
+        found.setMessages(letters);
         Await.answer(queues.backlog(clientId))
-                .ifPresent(messages -> found.setParallel(1).setMessages(messages));
+                .ifPresent(messages -> found.setParallel(1).setMessages(messages + letters));
         return List.of(clientId);
     }
 

@@ -25,9 +25,9 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionImport;
 import io.carillon.shard.api.SessionImport.Unfinished;
-import io.carillon.shard.api.SinkSession;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,7 +59,7 @@ record ImportDecoder(Admission admission, long expirySecondsMax, InstantSource c
                 !id.isEmpty() && isName(id) && isName(given.getUserName()),
                 "MQTT does not allow its client id or user name");
         require(
-                !id.startsWith("$bridge/") && !id.startsWith(SinkSession.PREFIX),
+                !QueueKind.reservedFor(id).isInternal(),
                 "this client ID is reserved for bridges and sinks");
         long offset = given.getQueueOffset();
         long length = given.getQueueLength();

@@ -11,10 +11,11 @@ import io.carillon.api.v1.ReplayWorkQueueResponse;
 import io.carillon.api.v1.WorkQueue;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Types;
+import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.DeadLetterQueues.Progress;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -75,22 +76,19 @@ record WorkQueueHandlers(String node, Shards shards) {
     /** Stops at the present end, since a replayed message may fail again at once. */
     private ReplayWorkQueueResponse replay(WorkQueueSpec spec) throws Refused {
         long start = System.nanoTime();
-        long end =
-                Objects.requireNonNullElse(
-                        Await.answer(
-                                shards.admin(
-                                        spec.shard(),
-                                        leader -> leader.queueEnd(spec.deadLetterId()))),
-                        0L);
+        DeadLetterQueues letters = new DeadLetterQueues(shards);
+        long end = Await.answer(letters.endSeq(spec.queueId()));
         long total = 0;
-        int moved;
+        Progress step = new Progress(0, 0, false);
         do {
-            moved =
-                    Await.answer(
-                            shards.adminCommit(
-                                    spec.shard(), leader -> leader.workQueues().replay(spec, end)));
-            total += Math.max(0, moved);
-        } while (moved > 0 && System.nanoTime() - start < REPLAY_NANOS_MAX);
-        return ReplayWorkQueueResponse.newBuilder().setMessages(total).setMore(moved != 0).build();
+            step = Await.answer(letters.replay(spec.queueId(), step.nextSeq(), end, false));
+            total += step.count();
+        } while (step.nextSeq() < end
+                && !step.blocked()
+                && System.nanoTime() - start < REPLAY_NANOS_MAX);
+        return ReplayWorkQueueResponse.newBuilder()
+                .setMessages(total)
+                .setMore(step.nextSeq() < end)
+                .build();
     }
 }

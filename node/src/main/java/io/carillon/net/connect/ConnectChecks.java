@@ -7,13 +7,10 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.session.ProtocolViolation;
-import io.carillon.shard.api.SinkSession;
-import java.util.List;
+import io.carillon.shard.api.QueueKind;
 
 /** Checks a CONNECT before it is known who sent it. */
 final class ConnectChecks {
-    /** Client ids that begin so are for connections from within the process. */
-    private static final List<String> OWN_IDS = List.of("$bridge/", SinkSession.PREFIX);
 
     private ConnectChecks() {}
 
@@ -23,13 +20,11 @@ final class ConnectChecks {
      * @throws ProtocolViolation with the reason for CONNACK
      */
     static void check(Connect connect, ClientLimits limits, ListenerInfo listener) {
-        for (String prefix : OWN_IDS) {
-            if (connect.clientId().startsWith(prefix)
-                    && listener.transport() != ListenerInfo.Transport.IN_PROCESS) {
-                throw new ProtocolViolation(
-                        ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
-                        "client IDs that begin with " + prefix + " are reserved for the broker");
-            }
+        QueueKind kind = QueueKind.reservedFor(connect.clientId());
+        if (kind.isInternal() && listener.transport() != ListenerInfo.Transport.IN_PROCESS) {
+            throw new ProtocolViolation(
+                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
+                    "the client IDs of sinks and bridges are reserved for the broker");
         }
         if (!connect.clientId().startsWith(listener.compatibility().clientIdPrefix())) {
             throw new ProtocolViolation(
@@ -47,6 +42,6 @@ final class ConnectChecks {
     static boolean isValidClientId(String name, int bytesMax) {
         return !name.isEmpty()
                 && name.getBytes(UTF_8).length <= bytesMax
-                && OWN_IDS.stream().noneMatch(name::startsWith);
+                && !QueueKind.reservedFor(name).isInternal();
     }
 }

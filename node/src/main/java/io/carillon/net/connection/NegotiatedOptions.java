@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.auth.AssignedClientId;
 import io.carillon.mqtt.codec.DecoderLimits;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.Connect;
@@ -79,6 +80,9 @@ public record NegotiatedOptions(
         if (connect.properties().requestResponseInformation()) {
             // [MQTT-3.1.2-28]
             properties.responseInformation(limits.responseInformation());
+        }
+        if (BridgeGreeting.isIn(connect.properties().userProperties())) {
+            properties.userProperties(BridgeGreeting.PROPERTIES);
         }
         if (decoderLimits.packetBytesMax() < DecoderLimits.STANDARD_BYTES_MAX) {
             properties.maximumPacketSize(decoderLimits.packetBytesMax());

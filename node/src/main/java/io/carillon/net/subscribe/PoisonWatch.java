@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.shard.api.QueueKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,8 @@ final class PoisonWatch {
         this.connection = connection;
         this.broker = broker;
         this.client = client;
+        // A bridge keeps what its remote broker rejects as dead letters.
+        this.tolerant = QueueKind.reservedFor(client.id()) == QueueKind.BRIDGE;
     }
 
     boolean skips(Publish packet) {

@@ -3,7 +3,6 @@ package io.carillon.net.subscribe;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -17,9 +16,11 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.JobOutcome;
 import io.carillon.shard.api.WorkQueueSpec;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Joins a clean session to a work queue. It attaches to the queue's shard like a connection of its
@@ -49,7 +50,11 @@ final class WorkerLink implements ClientChannel {
 
         @Override
         public void acknowledged(ReasonCode reason) {
-            report(reason.isError() ? ReasonCode.UNSPECIFIED_ERROR : ReasonCode.SUCCESS);
+            if (reason.isError()) {
+                report(JobOutcome.REJECTED, "a worker rejected it: " + reason);
+            } else {
+                report(JobOutcome.DONE, null);
+            }
         }
 
         @Override
@@ -65,13 +70,19 @@ final class WorkerLink implements ClientChannel {
                         ReasonCode.NOT_AUTHORIZED,
                         "the ACL no longer allows " + subscription.filter());
             } else {
-                report(WorkQueueSpec.NOT_SENT);
+                report(
+                        JobOutcome.NOT_SENT,
+                        switch (cause) {
+                            case NOT_ALLOWED -> "the ACL denied its topic";
+                            case TOO_LARGE -> "it was too large for its worker";
+                            default -> null;
+                        });
             }
         }
 
-        private void report(ReasonCode outcome) {
+        private void report(JobOutcome outcome, @Nullable String cause) {
             if (leader == leaderChanges && !left) {
-                acknowledgements.add(new Puback(packetId, outcome));
+                acknowledgements.add(outcome.encode(packetId, cause));
                 if (acknowledgements.size() == 1) {
                     post(WorkerLink.this::flush);
                 }

@@ -16,7 +16,7 @@ public final class BridgeMetrics {
     public static Table table(Supplier<Map<String, BridgeState>> bridges) {
         String messages =
                 "Messages forwarded: acknowledged by the receiving broker, or sent at QoS 0";
-        String refused = "Messages dropped as too large or rejected by the receiving broker";
+        String refused = "Messages that could not be forwarded: dead letters and drops";
         String loops = "Messages dropped by bridge loop detection";
         return new MeterTable<>("bridge", bridges)
                 .with(

@@ -1,7 +1,6 @@
 package io.carillon.shard.api;
 
 import io.carillon.config.node.WorkQueueConfig;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
 import java.util.List;
@@ -17,11 +16,6 @@ public record WorkQueueSpec(
         WorkQueueConfig config, int shard, String queueId, String deadLetterId, String workerId) {
     /** The owner of a queue's session and of its dead letters. */
     public static final Principal OWNER = Principal.user("$work-queue");
-
-    /**
-     * A worker's connection could not send a message; any other error is the worker's own refusal.
-     */
-    public static final ReasonCode NOT_SENT = ReasonCode.QUOTA_EXCEEDED;
 
     private static final String WORKER_PREFIX = "\0";
 

@@ -68,6 +68,16 @@ public final class Attachments {
     public void attach(AttachRequest request) {
         barrier.asks(request.clientId(), request.caller());
         Client client = sessions.find(request.clientId());
+        if (client != null && !client.kind().acceptsConnection()) {
+            shard.metrics().refused.increment();
+            request.channel()
+                    .refused(
+                            ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
+                            "the client ID belongs to "
+                                    + client.requireSubscriber().describe()
+                                    + "; choose another");
+            return;
+        }
         if (client != null && isAnothers(client, request.principal())) {
             shard.metrics().refused.increment();
             request.channel()
@@ -189,11 +199,16 @@ public final class Attachments {
 
     /** An operator gives a client's session to a user; whoever is connected has to come again. */
     public void give(Client client, String userName, String cause) {
+        kick(client, cause);
+        sessions.give(client, Principal.user(userName));
+    }
+
+    /** An operator ends a client's connection, if it has one; its session stays. */
+    public void kick(Client client, String cause) {
         if (isLive(client)) {
             end(client, true, ReasonCode.ADMINISTRATIVE_ACTION, cause);
             sessions.disconnected(client, false, -1);
         }
-        sessions.give(client, Principal.user(userName));
     }
 
     /** An operator ends a client's connection and its session. */

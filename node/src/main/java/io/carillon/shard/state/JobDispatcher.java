@@ -9,4 +9,7 @@ public interface JobDispatcher {
 
     /** Entries were committed. */
     void wake();
+
+    /** Moves the oldest jobs that no worker has to the dead-letter queue; returns how many. */
+    int skip(int max);
 }

@@ -18,16 +18,14 @@ final class Job {
     final String publisher;
     int failures;
 
+    /** Why it is a dead letter, once it is one. */
+    String reason = "";
+
     Job(Queued entry) {
         Message stored = Objects.requireNonNull(entry.message());
         Stamp stamp = Stamp.of(stored);
         this.entry = entry;
-        this.message =
-                new Message(
-                        stored.topic(),
-                        stored.payload(),
-                        Stamp.without(stored),
-                        stored.expiresAtMillis());
+        this.message = Stamp.removeFrom(stored);
         this.queuedMillis = stamp == null ? 0 : stamp.millis();
         this.publisher = stamp == null ? "" : Objects.toString(stamp.client(), "");
     }

@@ -1,12 +1,12 @@
 package io.carillon.shard.work;
 
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
+import io.carillon.record.RejectedMessage;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import java.util.List;
@@ -87,52 +87,15 @@ final class JobStore {
 
     /** False if the dead-letter queue is full. */
     boolean deadLetter(Job job) {
-        return isPurged(job) || move(job.entry, queue, letters);
-    }
-
-    /** Moves one page of dead letters back; returns how many, or -1 if the queue is full. */
-    int replay(long endSeq, Runnable whenDurable) {
-        List<Queued> page =
-                shard.queues()
-                        .readSome(
-                                letters.session().row().session(),
-                                0,
-                                endSeq,
-                                PAGE_ENTRIES,
-                                PAGE_BYTES);
-        int moved = 0;
-        while (moved < page.size() && move(page.get(moved), letters, queue)) {
-            moved++;
-        }
-        long end = outbox(queue).endSeq();
-        shard.journal()
-                .whenDurable(
-                        () -> {
-                            outbox(queue).committed(end - 1);
-                            whenDurable.run();
-                        });
-        return moved == 0 && !page.isEmpty() ? -1 : moved;
-    }
-
-    /** Both halves are in one record: whatever may read, and so close the record, comes first. */
-    private boolean move(Queued entry, DurableSubscriber from, DurableSubscriber to) {
-        Message message = Objects.requireNonNull(entry.message());
-        if (outbox(to).isFullFor(message.bytes())) {
-            return false;
-        }
-        shard.queues().begin(message, false, false);
-        outbox(from).remove(entry, QueueExit.MOVED, effects(from));
-        Queued added =
-                outbox(to)
+        return isPurged(job)
+                || new DeadLetterQueue(shard, queue, letters)
                         .offer(
-                                message,
-                                entry.qos(),
+                                Objects.requireNonNull(job.entry.message()),
+                                job.entry.qos(),
                                 false,
-                                Publish.NO_IDENTIFIERS,
-                                null,
-                                effects(to));
-        shard.queues().add(to.session().row().session(), Objects.requireNonNull(added));
-        return true;
+                                job.reason,
+                                RejectedMessage.Origin.WORK_QUEUE,
+                                () -> remove(job, QueueExit.MOVED));
     }
 
     private ClientEffects effects(DurableSubscriber of) {

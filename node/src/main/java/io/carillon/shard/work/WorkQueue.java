@@ -8,14 +8,17 @@ import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.JobOutcome;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
+import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +82,7 @@ final class WorkQueue implements JobDispatcher {
     void join(long attachment, ClientChannel channel, int receiveMaximum) {
         Worker former = workers.find(attachment);
         if (former != null) {
-            leave(former, false);
+            leave(former, null);
             former.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
         }
         workers.add(new Worker(attachment, channel, receiveMaximum));
@@ -92,7 +95,7 @@ final class WorkQueue implements JobDispatcher {
             return;
         }
         if (command instanceof SessionCommand.Detach) {
-            leave(worker, true);
+            leave(worker, "its worker left");
         } else if (command instanceof SessionCommand.Packets(var packets) && !store.isGone()) {
             for (Packet packet : packets) {
                 if (packet instanceof Puback ack) {
@@ -109,29 +112,34 @@ final class WorkQueue implements JobDispatcher {
             return;
         }
         workers.unpin(job);
-        if (!ack.reason().isError()) {
-            acknowledged++;
-            store.remove(job, QueueExit.DELIVERED);
-            forget(job);
-        } else if (ack.reason() == WorkQueueSpec.NOT_SENT) {
-            requeue(job, true);
-        } else {
-            dead.add(job); // no other worker may get it [MQTT-4.8.2-6]
+        switch (JobOutcome.decode(ack)) {
+            case DONE -> {
+                acknowledged++;
+                store.remove(job, QueueExit.DELIVERED);
+                forget(job);
+            }
+            case NOT_SENT ->
+                    requeue(job, Objects.toString(ack.reasonString(), "it could not be sent"));
+            case REJECTED -> { // no other worker may get it [MQTT-4.8.2-6]
+                job.reason = Objects.toString(ack.reasonString(), "a worker rejected it");
+                dead.add(job);
+            }
         }
     }
 
     /** Only the oldest job counts as failed: the worker may not have looked at the others. */
-    private void leave(Worker worker, boolean failed) {
+    private void leave(Worker worker, @Nullable String failure) {
         workers.remove(worker);
-        boolean blame = failed;
+        String blame = failure;
         for (Job job : worker.jobs()) {
             requeue(job, blame);
-            blame = false;
+            blame = null;
         }
     }
 
-    private void requeue(Job job, boolean failed) {
-        if (failed && ++job.failures >= spec.config().deliveriesMax()) {
+    private void requeue(Job job, @Nullable String failure) {
+        if (failure != null && ++job.failures >= spec.config().deliveriesMax()) {
+            job.reason = "maxDeliveries reached; the last time, " + failure;
             dead.add(job);
         } else {
             redelivered++;
@@ -142,7 +150,7 @@ final class WorkQueue implements JobDispatcher {
     /** Removes all workers, and tells each connection. */
     void dismiss(Consumer<ClientChannel> farewell) {
         for (Worker worker : workers.all()) {
-            leave(worker, false);
+            leave(worker, null);
             farewell.accept(worker.channel);
         }
     }
@@ -178,6 +186,23 @@ final class WorkQueue implements JobDispatcher {
         }
     }
 
+    @Override
+    public int skip(int max) {
+        int skipped = 0;
+        while (skipped < max && !store.isGone() && (!waiting.isEmpty() || readMore())) {
+            Job job = Objects.requireNonNull(waiting.firstEntry()).getValue();
+            job.reason = DeadLetterQueue.SKIPPED;
+            if (!store.deadLetter(job)) {
+                break;
+            }
+            waiting.remove(job.entry.seq());
+            forget(job);
+            skipped += store.isPurged(job) ? 0 : 1;
+        }
+        wake();
+        return skipped;
+    }
+
     private void storeDeadLetters() {
         int before = dead.size();
         while (!dead.isEmpty() && store.deadLetter(dead.element())) {
@@ -185,9 +210,10 @@ final class WorkQueue implements JobDispatcher {
         }
         if (dead.size() < before) {
             LOG.info(
-                    "work queue {}: {} messages were rejected or reached maxDeliveries; see carillonctl work-queue list",
+                    "work queue {}: {} messages were rejected or reached maxDeliveries; see carillonctl work-queue dead-letters list {}",
                     spec.name(),
-                    before - dead.size());
+                    before - dead.size(),
+                    spec.name());
         }
     }
 
@@ -232,7 +258,7 @@ final class WorkQueue implements JobDispatcher {
     void tick() {
         for (Worker worker : workers.all()) {
             if (worker.tick(spec.config().ackTimeoutMillis())) {
-                leave(worker, true);
+                leave(worker, "its worker exceeded ackTimeout");
                 worker.channel.close(
                         ReasonCode.QUOTA_EXCEEDED,
                         "no acknowledgement within the ackTimeout of work queue " + spec.name());

@@ -233,19 +233,6 @@ public final class WorkQueues {
     }
 
     /**
-     * Moves one page of the dead letters below a position back; returns how many, or -1 if the
-     * queue is full.
-     */
-    public int replay(WorkQueueSpec spec, long endSeq) {
-        shard.journal().requireRoom();
-        WorkQueue queue = queues.get(spec.workerId());
-        if (queue == null || queue.store().isGone()) {
-            throw new ShardStopped(NOT_OPEN);
-        }
-        return queue.store().replay(endSeq, queue::wake);
-    }
-
-    /**
      * This leader stops dispatching. With {@code USE_ANOTHER_SERVER}, workers stay connected and
      * reattach.
      */

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -16,6 +19,7 @@ import io.carillon.testing.RawConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,5 +154,70 @@ final class ManagedWorkQueueTest {
         run(0, "not yet in effect", CREATE);
         run(0, "Deleted", "work-queue delete q");
         run(0, "mine", "client show $queue/q");
+    }
+
+    @Test
+    void commandsForClientsLeaveAQueueAloneUnlessItIsOrphaned() throws Exception {
+        start("workQueues.q.filter=jobs/#");
+        run(0, "", "publish --qos=1 jobs/a 1");
+        assertFalse(ctl.run("client", "list", "--state=offline").contains("$queue"));
+        assertFalse(
+                ctl.run("session", "list", "--state=offline", "--sort=bytes").contains("$queue"));
+        run(0, "queue/q .*internal", "session list");
+        run(1, "internal queue of work queue q", "session delete --yes $queue/q");
+
+        start("auth.takeover=any");
+        run(2, "internal queue", "subscription remove --client=$queue/q jobs/#");
+        try (RawClient client = RawClient.ofOneConnection("$queue/q", MqttVersion.V5)) {
+            assertThrows(IOException.class, () -> client.connect(node.broker().address("tcp")));
+        }
+        run(0, "jobs/a", "queue list $queue/q");
+        run(0, "", "session delete --yes $queue/q");
+    }
+
+    @Test
+    void deadLettersOfBothFormatsAreListedAndReplayedSingly() throws Exception {
+        start("node.initialFeatureLevel=2");
+        run(0, "", CREATE);
+        run(0, "", "publish --qos=1 jobs/a old");
+        run(0, "Skipped 1", "work-queue skip q --count=5");
+        run(0, "", "cluster finalize --yes");
+        run(0, "", "publish --qos=1 jobs/b new");
+        try (RawClient worker = worker()) {
+            int id = worker.connection().expect(Publish.class).packetId();
+            worker.connection().send(new Puback(id, ReasonCode.QUOTA_EXCEEDED));
+            awaitList("s +2 ");
+            run(0, "0-0 .*jobs/a.*not recorded", "work-queue dead-letters list q");
+            run(
+                    0,
+                    "(?is)worker rejected it: .*quota.*rejected +\\d.*new",
+                    "work-queue dead-letters show q 0-1");
+            run(0, "Replayed 1", "work-queue dead-letters replay q 0-1");
+            assertEquals(
+                    200,
+                    node.send("POST /api/v1/dead-letters/q/replay?kind=work-queue", "").status());
+            for (String topic : List.of("jobs/b", "jobs/a")) {
+                Message job = worker.connection().expect(Publish.class).message();
+                assertEquals(topic, job.topic().name());
+                assertEquals(0, job.properties().encoded().length);
+            }
+        }
+        run(3, "no dead letter 0-1", "work-queue dead-letters purge q 0-1 --yes");
+        run(3, "unknown work-queue r", "work-queue dead-letters list r");
+        node.send("GET /api/v1/dead-letters/q?kind=queue", "").assertProblem(400, "kind must be");
+    }
+
+    @Test
+    void aReplayWorksWhenBothQueuesAreFull() throws Exception {
+        start();
+        run(0, "", CREATE + " --set maxMessages=1");
+        run(0, "", "publish --qos=1 jobs/a 1");
+        run(0, "Skipped 1", "work-queue skip q");
+        run(0, "", "publish --qos=1 jobs/a 2");
+        run(1, "dead-letter queue is full", "work-queue skip q");
+        run(0, "Replayed 1 dead letters.\n", "work-queue replay q");
+        try (RawClient worker = worker()) {
+            assertEquals("21", next(worker) + next(worker));
+        }
     }
 }

@@ -106,7 +106,9 @@ final class SinkDestination implements Destination {
 
     @Override
     public CompletableFuture<?> replayDeadLetters(Shards leader) {
-        return new SinkQueues(leader).deadLetters().replay(queue, 0, Long.MAX_VALUE);
+        return new SinkQueues(leader)
+                .deadLetters()
+                .replay(queue.clientId(), 0, Long.MAX_VALUE, false);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.simulation.matrix;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
@@ -78,8 +79,7 @@ final class WorkQueueDestination implements Destination {
     @Override
     public CompletableFuture<?> replayDeadLetters(Shards leader) {
         WorkQueueSpec spec = leader.features().workQueues().all().getFirst();
-        return leader.adminCommit(
-                fixture.shard, admin -> admin.workQueues().replay(spec, Long.MAX_VALUE));
+        return new DeadLetterQueues(leader).replay(spec.queueId(), 0, Long.MAX_VALUE, false);
     }
 
     @Override

@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Bridges to other brokers. */
-@Command(name = "bridge", description = "Manages bridges to other brokers.")
+@Command(
+        name = "bridge",
+        description = "Manages bridges to other brokers.",
+        subcommands = {DeadLetterCommand.class, SkipCommand.class})
 final class BridgeCommand extends ConnectorCommand {
     @Override
     ConnectorCalls calls() {
@@ -46,6 +49,7 @@ final class BridgeCommand extends ConnectorCommand {
                                     "OUT",
                                     "IN",
                                     "REFUSED",
+                                    "-DEAD LETTERS",
                                     "!PROBLEM");
                     for (Bridge bridge : found.getBridgesList()) {
                         table.row(
@@ -57,6 +61,7 @@ final class BridgeCommand extends ConnectorCommand {
                                 bridge.getMessagesOut(),
                                 bridge.getMessagesIn(),
                                 bridge.getMessagesRefused(),
+                                bridge.getDeadLetters(),
                                 bridge.getProblem());
                     }
                     if (table.isEmpty() && ctl.out().isForPeople()) {

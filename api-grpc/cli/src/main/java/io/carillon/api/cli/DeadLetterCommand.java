@@ -5,10 +5,12 @@ import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.DeadLetter;
 import io.carillon.api.v1.DeadLetterProgress;
 import io.carillon.api.v1.DeadLetterSelection;
+import io.carillon.api.v1.DeadLetterServiceGrpc;
 import io.carillon.api.v1.GetDeadLetterRequest;
 import io.carillon.api.v1.ListDeadLettersRequest;
 import io.carillon.api.v1.ListDeadLettersResponse;
 import io.carillon.api.v1.Message;
+import io.carillon.api.v1.SinkServiceGrpc;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,43 +18,52 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Commands for the dead-letter queue of a sink. */
-@Command(name = "dead-letters", description = "Messages that a sink's target rejected.")
+/** Commands for the dead-letter queue of a sink, work queue or bridge. */
+@Command(name = "dead-letters", description = "Messages that were rejected or skipped.")
 final class DeadLetterCommand {
-    @ParentCommand SinkCommand sink;
+    @ParentCommand DefinitionCommand owner;
 
-    @Command(description = "Lists the dead letters of a sink with their reasons.")
+    @Command(description = "Lists the dead letters with their reasons.")
     void list(
             @Mixin Listing listing,
-            @Parameters(paramLabel = "SINK") String name,
+            @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--payloads", description = "Show payloads; requires the admin role.")
                     boolean payloads) {
         ListDeadLettersRequest request =
-                ListDeadLettersRequest.newBuilder().setName(name).setPayloads(payloads).build();
+                ListDeadLettersRequest.newBuilder()
+                        .setKind(kind())
+                        .setName(name)
+                        .setPayloads(payloads)
+                        .build();
         listing.run(
-                sink.ctl,
+                owner.ctl,
                 () -> {
                     ListDeadLettersResponse found =
-                            listing.read(sink.ctl, request, sink.stub()::listDeadLetters);
-                    sink.ctl.out().show(found, table(found, payloads));
+                            listing.read(
+                                    owner.ctl,
+                                    request,
+                                    isSink() ? sinks()::listDeadLetters : stub()::listDeadLetters);
+                    owner.ctl.out().show(found, table(found, payloads));
                 });
     }
 
     @Command(description = "Shows a dead letter with its payload.")
     void show(
-            @Parameters(paramLabel = "SINK") String name,
+            @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "ID") String id) {
+        GetDeadLetterRequest request =
+                GetDeadLetterRequest.newBuilder().setKind(kind()).setName(name).setId(id).build();
         DeadLetter letter =
-                sink.stub()
-                        .getDeadLetter(
-                                GetDeadLetterRequest.newBuilder().setName(name).setId(id).build());
+                isSink() ? sinks().getDeadLetter(request) : stub().getDeadLetter(request);
         Message message = letter.getMessage();
         Table details =
                 Table.details()
                         .add("id", letter.getId())
                         .add("reason", letter.getReason())
-                        .add("rejected", Texts.time(letter.getRejected()))
-                        .add("queued", Texts.time(letter.getQueued()))
+                        .add(
+                                "rejected",
+                                letter.hasRejected() ? Texts.time(letter.getRejected()) : "")
+                        .add("queued", letter.hasQueued() ? Texts.time(letter.getQueued()) : "")
                         .add("topic", message.getTopic())
                         .add("client", message.getPublisher())
                         .add("user", letter.getUserName())
@@ -61,24 +72,28 @@ final class DeadLetterCommand {
                         .add("size", Texts.bytes(message.getPayloadBytes()));
         message.getUserPropertiesList()
                 .forEach(each -> details.add("property", each.getName() + "=" + each.getValue()));
-        sink.ctl.out().show(letter, details.add("payload", Texts.payload(message.getPayload())));
+        owner.ctl.out().show(letter, details.add("payload", Texts.payload(message.getPayload())));
     }
 
-    @Command(description = "Moves dead letters back to the tail of the sink's queue.")
+    @Command(description = "Moves dead letters back to the tail of their queue.")
     void replay(
-            @Parameters(paramLabel = "SINK") String name,
+            @Parameters(paramLabel = "NAME") String name,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "ID",
                             defaultValue = "",
                             description = "ID of one dead letter (default: all).")
                     String id) {
-        change(name, id, sink.stub()::replayDeadLetters, "Replayed");
+        change(
+                name,
+                id,
+                isSink() ? sinks()::replayDeadLetters : stub()::replayDeadLetters,
+                "Replayed");
     }
 
     @Command(description = "Deletes dead letters.")
     void purge(
-            @Parameters(paramLabel = "SINK") String name,
+            @Parameters(paramLabel = "NAME") String name,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "ID",
@@ -86,13 +101,19 @@ final class DeadLetterCommand {
                             description = "ID of one dead letter (default: all).")
                     String id,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
-        sink.ctl.confirm(
+        owner.ctl.confirm(
                 yes,
                 "Deleting "
                         + (id.isEmpty() ? "all dead letters" : "dead letter " + id)
-                        + " of sink "
+                        + " of "
+                        + kind()
+                        + " "
                         + name);
-        change(name, id, sink.stub()::purgeDeadLetters, "Deleted");
+        change(
+                name,
+                id,
+                isSink() ? sinks()::purgeDeadLetters : stub()::purgeDeadLetters,
+                "Deleted");
     }
 
     private void change(
@@ -101,7 +122,7 @@ final class DeadLetterCommand {
             Function<DeadLetterSelection, DeadLetterProgress> call,
             String verb) {
         DeadLetterSelection.Builder selection =
-                DeadLetterSelection.newBuilder().setName(name).setId(id);
+                DeadLetterSelection.newBuilder().setKind(kind()).setName(name).setId(id);
         long messages = 0;
         boolean more;
         do {
@@ -111,11 +132,11 @@ final class DeadLetterCommand {
             more = !next.isEmpty() && !next.equals(selection.getPageToken());
             selection.setPageToken(next);
         } while (more);
-        sink.ctl
+        owner.ctl
                 .out()
                 .done(
                         DeadLetterProgress.newBuilder().setMessages(messages).build(),
-                        "%s %d dead letters of sink %s.".formatted(verb, messages, name));
+                        "%s %d dead letters of %s %s.".formatted(verb, messages, kind(), name));
     }
 
     private static Table table(ListDeadLettersResponse found, boolean payloads) {
@@ -132,7 +153,7 @@ final class DeadLetterCommand {
             Message message = letter.getMessage();
             table.row(
                     letter.getId(),
-                    Texts.time(letter.getRejected()),
+                    letter.hasRejected() ? Texts.time(letter.getRejected()) : "",
                     message.getTopic(),
                     message.getPublisher(),
                     Texts.bytes(message.getPayloadBytes()),
@@ -140,5 +161,22 @@ final class DeadLetterCommand {
                     Texts.payload(message.getPayload()));
         }
         return table;
+    }
+
+    private String kind() {
+        return owner.spec.name();
+    }
+
+    /** Nodes of earlier releases serve these calls only in SinkService. */
+    private boolean isSink() {
+        return owner instanceof SinkCommand;
+    }
+
+    private SinkServiceGrpc.SinkServiceBlockingStub sinks() {
+        return SinkServiceGrpc.newBlockingStub(owner.ctl.calls());
+    }
+
+    private DeadLetterServiceGrpc.DeadLetterServiceBlockingStub stub() {
+        return DeadLetterServiceGrpc.newBlockingStub(owner.ctl.calls());
     }
 }

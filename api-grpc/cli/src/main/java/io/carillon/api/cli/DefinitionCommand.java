@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /** The subcommands that edit the definition of a sink, bridge or work queue. */
 abstract class DefinitionCommand {
     @ParentCommand Carillonctl ctl;
+    @Spec CommandSpec spec;
 
     abstract ConnectorCalls calls();
 

@@ -14,7 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Commands for declared work queues. */
-@Command(name = "work-queue", description = "Manages work queues and replays their dead letters.")
+@Command(
+        name = "work-queue",
+        description = "Manages work queues and replays their dead letters.",
+        subcommands = {DeadLetterCommand.class, SkipCommand.class})
 final class WorkQueueCommand extends DefinitionCommand {
     @Override
     ConnectorCalls calls() {

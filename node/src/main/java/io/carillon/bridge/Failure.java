@@ -1,0 +1,40 @@
+package io.carillon.bridge;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import org.jspecify.annotations.Nullable;
+
+/** What a broker's error says about the message that it was sent. */
+enum Failure {
+    /** It will never accept this message. */
+    FINAL,
+    /** It has no room for now. */
+    TEMPORARY,
+    /** See {@link Suspect}. */
+    UNCLEAR;
+
+    /** Of PUBACK or PUBREC. */
+    static Failure ofAcknowledgement(ReasonCode reason, boolean fromCarillon) {
+        return switch (reason) {
+            case NOT_AUTHORIZED, TOPIC_NAME_INVALID, PAYLOAD_FORMAT_INVALID -> FINAL;
+            // From Carillon: a full subscriber dropped it, and the others would get each retry.
+            case QUOTA_EXCEEDED -> fromCarillon ? FINAL : UNCLEAR;
+            default -> fromCarillon ? TEMPORARY : UNCLEAR;
+        };
+    }
+
+    /** Of a connection that ended, with the reason of its DISCONNECT if there was one. */
+    static Failure ofDisconnect(@Nullable ReasonCode reason, boolean fromCarillon) {
+        return switch (reason) {
+            case MALFORMED_PACKET, TOPIC_NAME_INVALID, PACKET_TOO_LARGE, PAYLOAD_FORMAT_INVALID ->
+                    FINAL;
+            case SERVER_BUSY,
+                    SERVER_SHUTTING_DOWN,
+                    SESSION_TAKEN_OVER,
+                    ADMINISTRATIVE_ACTION,
+                    USE_ANOTHER_SERVER ->
+                    TEMPORARY;
+            case IMPLEMENTATION_SPECIFIC_ERROR -> fromCarillon ? TEMPORARY : UNCLEAR;
+            case null, default -> UNCLEAR;
+        };
+    }
+}

@@ -1,0 +1,247 @@
+package io.carillon.bridge;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Publish;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one direction that the receiving broker has not accepted yet. They are pipelined
+ * until one fails. Then they go one at a time, oldest first, so that a failure has one cause.
+ */
+@OnEventLoop
+final class RetryWindow {
+    /** Copies beyond this are not kept; the sending broker repeats them after a reconnect. */
+    private static final long COPIES_BYTES_MAX = 8 << 20;
+
+    private static final long PAUSE_MILLIS = 250;
+    private static final long PAUSE_MILLIS_MAX = 5_000;
+
+    /** The direction's current connections. */
+    interface Output {
+        /** False if the message was settled without the need for an answer. */
+        boolean send(Publish packet, boolean again);
+
+        void deadLetter(Publish packet, String reason);
+
+        /** Runs the task unless the connections end first. */
+        void later(long millis, Runnable task);
+
+        void reconnect(String cause);
+    }
+
+    /** By packet identifier, oldest first; null without a copy. */
+    private final LinkedHashMap<Integer, @Nullable Publish> pending = new LinkedHashMap<>();
+
+    private final Set<Integer> sent = new HashSet<>();
+    private final Set<Integer> failed = new HashSet<>();
+    private final Output output;
+    private @Nullable Suspect suspect;
+    private long bytes;
+    private boolean oneAtATime;
+    private boolean witnessDue;
+    private boolean paused;
+    private int rejections;
+
+    RetryWindow(Output output) {
+        this.output = output;
+    }
+
+    /** New connections; in a new session, packet identifiers mean other messages. */
+    void begin(boolean newSession) {
+        suspect = newSession ? null : suspect;
+        // One lost connection is an ordinary outage.
+        oneAtATime = suspect != null && suspect.failures() > 1;
+        witnessDue &= oneAtATime;
+        paused = false;
+        if (witnessDue) {
+            pause(PAUSE_MILLIS / 5); // until the sending broker has repeated its messages
+        }
+    }
+
+    void add(Publish packet) {
+        int id = packet.packetId();
+        if (pending.containsKey(id)) {
+            return;
+        }
+        if (pending.isEmpty() && !isSuspect(id)) {
+            acquit();
+        }
+        boolean copied = bytes < COPIES_BYTES_MAX || pending.size() < 2;
+        pending.put(id, copied ? packet : null);
+        bytes += copied ? packet.message().bytes() : 0;
+        if (oneAtATime) {
+            resume();
+        } else {
+            send(packet);
+        }
+    }
+
+    void accepted(int id) {
+        boolean wasOldest = !pending.isEmpty() && oldest() == id;
+        remove(id);
+        if (wasOldest) {
+            acquit();
+        } else if (suspect != null && suspect.needsWitness()) {
+            suspect.witnessed();
+        }
+        resume();
+    }
+
+    /** Stops tracking a message; false if it was not awaiting an answer. */
+    boolean forget(int id) {
+        boolean known = sent.contains(id);
+        if (known) {
+            remove(id);
+            resume();
+        }
+        return known;
+    }
+
+    /** The receiving broker has answered with an error. */
+    void rejected(int id, Failure failure, String cause) {
+        if (!sent.remove(id)) {
+            return;
+        }
+        if (failure == Failure.FINAL) {
+            deadLetter(id, cause);
+        } else {
+            failed.add(id);
+            oneAtATime = true;
+            if (failure == Failure.UNCLEAR && oldest() == id) {
+                blame(cause, false);
+            }
+            if (!witnessDue && !paused) {
+                pause(Math.min(PAUSE_MILLIS_MAX, PAUSE_MILLIS * ++rejections));
+            }
+        }
+        resume();
+    }
+
+    /** The connections have ended. Returns how soon to reconnect, or -1 for the usual backoff. */
+    long ended(Failure failure, String cause) {
+        long millis = -1;
+        if (failure != Failure.TEMPORARY && !pending.isEmpty() && sent.contains(oldest())) {
+            boolean known = isSuspect(oldest());
+            Suspect blamed =
+                    blame(
+                            cause,
+                            failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
+            // A witness follows at once, before a full broker can make room.
+            millis = witnessDue ? 0 : known && blamed.isUrgent() ? 2 * PAUSE_MILLIS : -1;
+        }
+        pending.clear();
+        sent.clear();
+        failed.clear();
+        bytes = 0;
+        return millis;
+    }
+
+    private Suspect blame(String cause, boolean isFinal) {
+        Suspect blamed = suspect != null && isSuspect(oldest()) ? suspect : new Suspect(oldest());
+        blamed.failed(cause, isFinal);
+        suspect = blamed;
+        witnessDue = blamed.needsWitness() && pending.size() > 1;
+        return blamed;
+    }
+
+    private void acquit() {
+        suspect = null;
+        witnessDue = false;
+        rejections = 0;
+    }
+
+    /** Sends the next message, if they go one at a time and its turn has come. */
+    private void resume() {
+        while (oneAtATime && !paused && sent.isEmpty() && !pending.isEmpty()) {
+            if (suspect != null && suspect.isPoison()) {
+                deadLetter(oldest(), suspect.reason());
+            } else if (suspect == null && failed.isEmpty() && !pending.containsValue(null)) {
+                oneAtATime = false;
+                copies().forEach(this::send);
+            } else {
+                Publish next = witnessDue && pending.size() > 1 ? witness() : pending.get(oldest());
+                witnessDue = false;
+                if (next == null) {
+                    refetch();
+                } else {
+                    send(next);
+                }
+            }
+        }
+    }
+
+    /** Another one each time, since it may be poison too. */
+    private @Nullable Publish witness() {
+        List<Publish> others =
+                copies().stream().filter(each -> !isSuspect(each.packetId())).toList();
+        return suspect == null || others.isEmpty()
+                ? null
+                : others.get(Math.floorMod(suspect.witnessTurn(), others.size()));
+    }
+
+    private List<Publish> copies() {
+        List<Publish> copies = new ArrayList<>();
+        for (Publish each : pending.values()) {
+            if (each != null) {
+                copies.add(each);
+            }
+        }
+        return copies;
+    }
+
+    private void send(Publish packet) {
+        int id = packet.packetId();
+        sent.add(id);
+        if (!output.send(packet, failed.contains(id))) {
+            remove(id);
+        }
+    }
+
+    private void deadLetter(int id, String reason) {
+        Publish packet = pending.get(id);
+        if (packet == null) {
+            refetch();
+        } else {
+            remove(id);
+            output.deadLetter(packet, reason);
+        }
+    }
+
+    private void refetch() {
+        paused = true;
+        output.reconnect("reconnecting to retry rejected messages");
+    }
+
+    private void remove(int id) {
+        Publish packet = pending.remove(id);
+        bytes -= packet == null ? 0 : packet.message().bytes();
+        sent.remove(id);
+        failed.remove(id);
+        if (isSuspect(id)) {
+            acquit();
+        }
+    }
+
+    private void pause(long millis) {
+        paused = true;
+        output.later(
+                millis,
+                () -> {
+                    paused = false;
+                    resume();
+                });
+    }
+
+    private int oldest() {
+        return pending.sequencedKeySet().getFirst();
+    }
+
+    private boolean isSuspect(int id) {
+        return suspect != null && suspect.packetId == id;
+    }
+}

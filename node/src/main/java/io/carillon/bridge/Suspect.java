@@ -1,0 +1,63 @@
+package io.carillon.bridge;
+
+/**
+ * The oldest unacknowledged message of a direction, while it keeps failing. A broker that closes
+ * the connection or answers 0x80 may be full, or may never accept this message. Only a later
+ * message that it accepts in between, a witness, tells the two apart. Outlives connections.
+ */
+final class Suspect {
+    /** A witness overtakes the suspect, so a brief failure must not need one. */
+    private static final int FAILURES_BEFORE_WITNESS = 3;
+
+    /** The witness may have taken the last free space. */
+    private static final int FAILURES_AFTER_WITNESS = 2;
+
+    final int packetId;
+    private int failures;
+    private int witnessedAt;
+    private boolean certain;
+    private String cause = "";
+
+    Suspect(int packetId) {
+        this.packetId = packetId;
+    }
+
+    void failed(String why, boolean isFinal) {
+        failures++;
+        cause = why;
+        certain = isFinal;
+    }
+
+    void witnessed() {
+        witnessedAt = failures;
+    }
+
+    int failures() {
+        return failures;
+    }
+
+    /** Which later message to try: the next, then the newest, the second, and so on. */
+    int witnessTurn() {
+        int turn = failures - FAILURES_BEFORE_WITNESS;
+        return turn % 2 == 0 ? turn / 2 : -1 - turn / 2;
+    }
+
+    boolean needsWitness() {
+        return failures >= FAILURES_BEFORE_WITNESS && witnessedAt == 0;
+    }
+
+    /** Whether a few more attempts may decide, so that they should not wait for a long backoff. */
+    boolean isUrgent() {
+        return failures <= FAILURES_BEFORE_WITNESS || witnessedAt > 0;
+    }
+
+    boolean isPoison() {
+        return certain || (witnessedAt > 0 && failures >= witnessedAt + FAILURES_AFTER_WITNESS);
+    }
+
+    String reason() {
+        return certain
+                ? cause
+                : cause + " (" + failures + " times, while it accepted another message)";
+    }
+}
