@@ -1,6 +1,7 @@
 package io.carillon.clusterbench;
 
 import io.carillon.compare.Project;
+import io.carillon.incident.Incidents;
 import io.carillon.nodes.Nodes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,6 +59,16 @@ final class ClusterBench {
         }
         if (parts.contains("delayed")) {
             DelayedHeap.measure(project, page, quick ? 100_000 : 1_000_000);
+        }
+        Incidents incidents = new Incidents(project, page::note, quick);
+        if (parts.contains("peak")) {
+            incidents.peak();
+        }
+        if (parts.contains("outage")) {
+            incidents.outage();
+        }
+        if (parts.contains("forgotten")) {
+            incidents.forgotten();
         }
         if (parts.contains("moments") || parts.contains("failover") || parts.contains("drain")) {
             measureThreeNodes(parts);

@@ -22,8 +22,11 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         exitCodeOnExecutionException = 2)
 public final class ClusterBenchMain implements Callable<Integer> {
-    private static final String PARTS =
+    private static final String USUAL =
             "form,cross,durable,moments,failover,drain,routes,work-queue,delayed";
+
+    /** The incidents take long, and the last needs root. */
+    private static final String PARTS = USUAL + ",peak,outage,forgotten";
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";
@@ -32,7 +35,7 @@ public final class ClusterBenchMain implements Callable<Integer> {
     private boolean quick;
 
     @Option(names = "--only", paramLabel = "PARTS", description = "some of " + PARTS)
-    private String only = PARTS;
+    private String only = USUAL;
 
     @Option(names = "--results", paramLabel = "FILE", description = "writes the tables there too")
     private String results = "";

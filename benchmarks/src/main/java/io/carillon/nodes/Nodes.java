@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A standalone node or a cluster for benchmarks and checks: production JVMs, with logs kept. */
 public final class Nodes extends Cluster {
@@ -42,7 +43,7 @@ public final class Nodes extends Cluster {
     public record NodeSpec(
             Path program, Path folder, boolean disks, boolean clocks, List<String> settings) {}
 
-    private Nodes(NodeSpec spec, List<String> limits) {
+    private Nodes(NodeSpec spec, List<String> limits, String heap, String diskSize) {
         super(
                 "bench-" + ProcessHandle.current().pid(),
                 (name, host, membership) -> {
@@ -51,22 +52,27 @@ public final class Nodes extends Cluster {
                         settings.addAll(membership);
                     }
                     settings.addAll(spec.settings());
-                    return createNode(spec, name, host, settings);
+                    return createNode(spec, name, host, settings, heap, diskSize);
                 });
         folder = spec.folder();
     }
 
     private static ClusterNode createNode(
-            NodeSpec spec, String name, Host host, List<String> settings) {
+            NodeSpec spec,
+            String name,
+            Host host,
+            List<String> settings,
+            String heap,
+            String diskSize) {
         Path own = spec.folder().resolve(name);
-        String options = System.getenv().getOrDefault("CARILLON_JAVA_OPTS", "-Xmx1g");
+        String options = System.getenv().getOrDefault("CARILLON_JAVA_OPTS", "-Xmx" + heap);
         Launcher launcher =
                 new Launcher(
                         spec.program(),
                         own.resolve("output.log"),
                         options + " " + Leftovers.ownerTag());
         MachineClock clock = spec.clocks() ? MachineClock.cached(own.resolve("clock")) : null;
-        Disk disk = spec.disks() ? Disk.create(own) : null;
+        Disk disk = spec.disks() ? Disk.create(own, diskSize) : null;
         Path data = (disk == null ? own : disk.folder()).resolve("data");
         return new ClusterNode(name, host, data, settings, launcher, disk, clock);
     }
@@ -93,12 +99,35 @@ public final class Nodes extends Cluster {
         if (spec.clocks()) {
             ClockTrial.run(spec.folder().resolve("clock-trial"));
         }
-        return new Nodes(spec, limits).closingOnFailure(nodes -> nodes.grow(hosts));
+        return new Nodes(spec, limits, "1g", Disk.SIZE_MAX)
+                .closingOnFailure(nodes -> nodes.grow(hosts));
     }
 
     /** Nodes on loopback, running and ready. */
     public static Nodes start(Project project, int count, String... settings) {
         return of(project, count, settings).closingOnFailure(nodes -> nodes.start());
+    }
+
+    /**
+     * Three running nodes with 512 MiB of heap and default settings.
+     *
+     * @param volume the size of each node's own disk; null to share this machine's
+     */
+    public static Nodes startSmall(Project project, @Nullable String volume) {
+        NodeSpec spec =
+                new NodeSpec(
+                        project.carillon(),
+                        project.work().resolve("cluster"),
+                        volume != null,
+                        false,
+                        List.of());
+        Directories.delete(spec.folder());
+        return new Nodes(spec, List.of(), "512m", volume == null ? Disk.SIZE_MAX : volume)
+                .closingOnFailure(
+                        nodes -> {
+                            nodes.grow(Loopback.hosts(3));
+                            nodes.start().awaitCalm();
+                        });
     }
 
     private Nodes closingOnFailure(Consumer<Nodes> step) {

@@ -74,7 +74,8 @@ final class ArchitectureTest {
                     .whereLayer("delivery")
                     .mayOnlyBeAccessedByLayers("net", "peers", "admin", "node")
                     .whereLayer("shard")
-                    .mayOnlyBeAccessedByLayers("delivery", "sink", "net", "peers", "admin", "node")
+                    .mayOnlyBeAccessedByLayers(
+                            "delivery", "sink", "bridge", "net", "peers", "admin", "node")
                     .whereLayer("retain")
                     .mayOnlyBeAccessedByLayers("shard", "delivery", "net", "peers", "admin", "node")
                     .whereLayer("topic")

@@ -155,7 +155,7 @@ public class Cluster implements AutoCloseable {
                 .sum();
     }
 
-    private boolean isCalm() {
+    public boolean isCalm() {
         DoubleSummaryStatistics led =
                 nodes.stream()
                         .collect(

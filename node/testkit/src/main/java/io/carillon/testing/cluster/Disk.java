@@ -18,7 +18,7 @@ public final class Disk implements AutoCloseable {
 
     private static final String IMAGE = "device.img";
     private static final String OUTER_SIZE = "2200M";
-    private static final String INNER_SIZE = "2G";
+    public static final String SIZE_MAX = "2G";
 
     private final Path outerImage;
     private final Path outer;
@@ -39,16 +39,17 @@ public final class Disk implements AutoCloseable {
      * An empty disk.
      *
      * @param folder for its files, which take as much room as what is written to the disk
+     * @param size as {@code truncate} reads it
      * @throws HarnessException if this user or this machine can't have it
      */
-    public static Disk create(Path folder) {
+    public static Disk create(Path folder, String size) {
         Disk disk = new Disk(folder);
         try {
             Files.createDirectories(disk.outer);
             Files.createDirectories(disk.inner);
             make(disk.outerImage, OUTER_SIZE);
             Commands.run("mount", "-o", "loop", disk.outerImage.toString(), disk.outer.toString());
-            make(disk.innerImage, INNER_SIZE);
+            make(disk.innerImage, size);
             disk.mountInner();
             return disk;
         } catch (CancellationException e) {

@@ -1,0 +1,143 @@
+package io.carillon.incident;
+
+import io.carillon.nodes.Nodes;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Runs devices and backends on the calling thread. */
+final class Traffic implements AutoCloseable {
+    private static final int CONNECTING_MAX = 200;
+    private static final long TICK_NANOS = 100_000_000;
+    private static final long STALL_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    final Tally tally = new Tally();
+    private final List<InetSocketAddress> nodes;
+    private final Selector selector;
+    private final ByteBuffer scratch = ByteBuffer.allocateDirect(256 << 10);
+    private final List<Device> devices = new ArrayList<>();
+    private final List<Backend> backends = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
+    private int nextDevice;
+
+    /** Returns once all are connected and subscribed. */
+    Traffic(Nodes cluster, int deviceCount, int backendCount, int payloadBytes) throws IOException {
+        nodes = cluster.nodes().stream().map(ClusterNode::mqtt).toList();
+        selector = Selector.open();
+        for (int i = 0; i < deviceCount; i++) {
+            devices.add(new Device(i, i % backendCount, payloadBytes, tally));
+        }
+        for (int i = 0; i < backendCount; i++) {
+            backends.add(new Backend(i, devices));
+        }
+        links.addAll(backends);
+        links.addAll(devices);
+        run(
+                0,
+                () ->
+                        links.stream().allMatch(each -> each.connected)
+                                && backends.stream().allMatch(each -> each.subscribed));
+    }
+
+    void backendsOnline(boolean online) {
+        backends.forEach(each -> each.wanted = online);
+    }
+
+    /** Returns the deliveries per second. */
+    double runFor(double rate, int seconds) throws IOException {
+        long before = tally.delivered;
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        double took = run(rate, () -> System.nanoTime() >= end);
+        return (tally.delivered - before) / took;
+    }
+
+    /**
+     * Offers that many messages per second, with fresh histograms. Returns the seconds that it
+     * took.
+     */
+    double run(double rate, BooleanSupplier done) throws IOException {
+        tally.acknowledgement.reset();
+        tally.lag.reset();
+        long begin = System.nanoTime();
+        long progressNanos = begin;
+        long offered = 0;
+        while (!done.getAsBoolean()) {
+            long progress = tally.acknowledged + tally.delivered;
+            int connecting = 0;
+            for (Link link : links) {
+                connecting += link.maintain(selector, nodes, connecting < CONNECTING_MAX) ? 1 : 0;
+            }
+            for (long tick = System.nanoTime(); System.nanoTime() - tick < TICK_NANOS; ) {
+                long due = (long) (rate * (System.nanoTime() - begin) / 1e9);
+                publish((int) (due - offered));
+                offered = due;
+                selector.select(
+                        key ->
+                                ((Link) key.attachment())
+                                        .ready((SocketChannel) key.channel(), scratch),
+                        1);
+            }
+            if (tally.acknowledged + tally.delivered > progress) {
+                progressNanos = System.nanoTime();
+            } else if (System.nanoTime() - progressNanos > STALL_NANOS) {
+                throw new HarnessException("no progress for two minutes: " + this);
+            }
+        }
+        return (System.nanoTime() - begin) / 1e9;
+    }
+
+    private void publish(int count) {
+        for (int i = 0; i < count; i++) {
+            devices.get((nextDevice + i) % devices.size()).publish();
+        }
+        for (int i = 0; i < Math.min(count, devices.size()); i++) {
+            devices.get((nextDevice + i) % devices.size()).flush();
+        }
+        nextDevice = (nextDevice + count) % devices.size();
+    }
+
+    /**
+     * Stops publishing, and waits for all acknowledged messages. Returns the seconds that it took.
+     */
+    double settle() throws IOException {
+        return run(
+                0,
+                () ->
+                        tally.acknowledged + tally.failed == tally.sent
+                                && tally.delivered >= tally.acknowledged
+                                && missing() == 0);
+    }
+
+    private long missing() {
+        return devices.stream().mapToLong(Device::missing).sum();
+    }
+
+    int disconnects() {
+        return links.stream().mapToInt(each -> each.disconnects).sum();
+    }
+
+    @Override
+    public String toString() {
+        return "%,d acknowledged, %,d missing, %,d out of order, %,d failed, %,d disconnects"
+                .formatted(
+                        tally.acknowledged,
+                        missing(),
+                        tally.reordered,
+                        tally.failed,
+                        disconnects());
+    }
+
+    @Override
+    public void close() throws IOException {
+        links.forEach(Link::close);
+        selector.close();
+    }
+}
