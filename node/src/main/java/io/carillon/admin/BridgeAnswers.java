@@ -11,6 +11,7 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.connector.Connectors;
 import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.api.QueueKind;
 
 /** Bridges to other brokers, as this node sees them. */
 public record BridgeAnswers(
@@ -31,7 +32,7 @@ public record BridgeAnswers(
         Bridge.Builder bridge =
                 Bridge.newBuilder()
                         .setName(name)
-                        .setClientId(Bridges.sessionId(name))
+                        .setClientId(QueueKind.BRIDGE.clientId(name))
                         .setPaused(connectors.isPaused(name));
         if (!standing.here()) {
             return bridge.build();

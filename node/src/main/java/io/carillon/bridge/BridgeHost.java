@@ -28,4 +28,7 @@ public interface BridgeHost {
     /** Stores a dead letter durably; false if the dead-letter queue is full. */
     CompletableFuture<Boolean> deadLetter(
             String clientId, Publish packet, boolean incoming, String reason);
+
+    /** The client ID of a bridge at this broker; no network client may use it. */
+    String clientId(String bridge);
 }

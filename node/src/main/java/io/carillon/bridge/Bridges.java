@@ -11,7 +11,6 @@ import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.shard.api.QueueKind;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Keeps a {@link Bridge} for each definition. */
@@ -63,22 +63,14 @@ public final class Bridges implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** The client ID of a bridge at this broker; no network client may use it. */
-    public static String sessionId(String name) {
-        return QueueKind.BRIDGE.clientId(name);
-    }
-
-    public static boolean isSession(String clientId) {
-        return QueueKind.reservedFor(clientId) == QueueKind.BRIDGE;
-    }
-
     /** Accepts defined bridges without credentials or ACL, so only for in-process connections. */
-    public static Access access(Definitions<BridgeConfig> defined) {
+    public static Access access(
+            Definitions<BridgeConfig> defined, UnaryOperator<String> clientIdOf) {
         return new Access(
                 (login, answer) ->
                         answer.accept(
                                 defined.all().keySet().stream()
-                                                .map(Bridges::sessionId)
+                                                .map(clientIdOf)
                                                 .anyMatch(login.clientId()::equals)
                                         ? new AuthResult.Accepted(
                                                 Identity.of(login.clientId(), login))
@@ -159,7 +151,7 @@ public final class Bridges implements AutoCloseable {
     private Setup setup(BridgeConfig config, EventLoop loop) {
         return new Setup(
                 config,
-                sessionId(config.name()),
+                home.clientId(config.name()),
                 TopicMappings.out(config.topics()),
                 TopicMappings.inbound(config.topics()),
                 home,

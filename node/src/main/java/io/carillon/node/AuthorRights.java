@@ -4,11 +4,11 @@ import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.auth.Identity;
 import io.carillon.auth.stored.AuthorPermissions;
-import io.carillon.bridge.Bridges;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.QueueKind;
 import java.util.concurrent.CompletableFuture;
 
 /** Applies the ACL to due wills, due delayed messages and retained messages. */
@@ -32,7 +32,9 @@ record AuthorRights(AuthorPermissions permissions) implements PublishRights {
 
     private boolean isExempt(Author author) {
         PublishEntry entered =
-                Bridges.isSession(author.clientId()) ? PublishEntry.BRIDGE : PublishEntry.CLIENT;
+                QueueKind.reservedFor(author.clientId()) == QueueKind.BRIDGE
+                        ? PublishEntry.BRIDGE
+                        : PublishEntry.CLIENT;
         return allowsAll() || !entered.requires(PublishCheck.ACL);
     }
 

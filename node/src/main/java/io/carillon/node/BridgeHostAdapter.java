@@ -14,6 +14,7 @@ import io.carillon.net.connection.ListenerInfo;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,8 @@ record BridgeHostAdapter(
                         connections.ofOwn(
                                 Limits.bridges(config),
                                 Limits.bridgedPackets(config),
-                                Bridges.access(core.connectors().bridges())),
+                                Bridges.access(
+                                        core.connectors().bridges(), QueueKind.BRIDGE::clientId)),
                         core.shards(),
                         core.trie(),
                         core.messages());
@@ -89,5 +91,10 @@ record BridgeHostAdapter(
         return incoming
                 ? letters.addIncoming(clientId, packet, reason)
                 : letters.addOutgoing(clientId, packet.packetId(), reason);
+    }
+
+    @Override
+    public String clientId(String bridge) {
+        return QueueKind.BRIDGE.clientId(bridge);
     }
 }

@@ -1,6 +1,5 @@
 package io.carillon.node;
 
-import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.node.MqttKeys;
@@ -11,6 +10,7 @@ import io.carillon.session.QueueLimits;
 import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +47,7 @@ final class ConnectorLimits {
         boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
         for (BridgeConfig bridge : connectors.bridges().configs()) {
             queues.put(
-                    Bridges.sessionId(bridge.name()),
+                    QueueKind.BRIDGE.clientId(bridge.name()),
                     new QueueLimits(
                             bridge.queueMessagesMax(),
                             bridge.queueBytesMax(),

@@ -119,6 +119,13 @@ class WorkQueueTest {
     }
 
     @Test
+    void itsQueuesAreNotCountedAsSessions() {
+        publish(1);
+        assertEquals(1, status().messages());
+        assertEquals(0, node.metrics.sessions.get());
+    }
+
+    @Test
     void aFullDeadLetterQueueLosesNothing() {
         TestClient rejecting = worker(node);
         for (int id = 1; id <= 601; id++) {

@@ -12,6 +12,7 @@ import io.carillon.connector.Connectors;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.sink.Sinks;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public record ConnectorSteps(
     }
 
     private List<String> inspectBridge(String name, ConnectorQueues.Builder found) throws Refused {
-        String clientId = Bridges.sessionId(name);
+        String clientId = QueueKind.BRIDGE.clientId(name);
         if (!Await.answer(queues.leads(clientId))) {
             return List.of();
         }

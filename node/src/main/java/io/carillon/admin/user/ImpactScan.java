@@ -14,12 +14,12 @@ import io.carillon.auth.Access;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
 import io.carillon.auth.stored.ProposedChange;
-import io.carillon.bridge.Bridges;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.publish.PublishTarget;
+import io.carillon.shard.api.QueueKind;
 import io.grpc.Deadline;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,8 @@ final class ImpactScan {
         List<Identity> clients = new ArrayList<>();
         connections.forEach(
                 client -> {
-                    if (change.concerns(client) && !Bridges.isSession(client.clientId())) {
+                    if (change.concerns(client)
+                            && QueueKind.reservedFor(client.clientId()) != QueueKind.BRIDGE) {
                         clients.add(client);
                     }
                 });

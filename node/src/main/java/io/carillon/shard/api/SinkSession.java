@@ -28,8 +28,6 @@ public record SinkSession(
         long written,
         int target,
         boolean inStore) {
-    /** Of client ids. */
-    public static final String PREFIX = QueueKind.SINK.clientId("");
 
     /** A queue of which nothing is written yet. */
     public SinkSession(

@@ -2,7 +2,6 @@ package io.carillon.shard.api;
 
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.record.Principal;
-import io.carillon.record.SessionRow;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -40,13 +39,6 @@ public record WorkQueueSpec(
 
     public static boolean isWorker(String clientId) {
         return clientId.startsWith(WORKER_PREFIX);
-    }
-
-    /**
-     * Whether it is the session of a work queue or its dead letters, declared on this node or not.
-     */
-    public static boolean owns(SessionRow row) {
-        return QueueKind.of(row).isInternal() && row.principal().equals(OWNER);
     }
 
     public List<String> clientIds() {

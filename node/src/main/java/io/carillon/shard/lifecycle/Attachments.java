@@ -308,7 +308,7 @@ public final class Attachments {
         DurableSubscriber subscriber = client.subscriber;
         if (client.session != null && subscriber != null) {
             online(subscriber, true);
-            shard.metrics().sessionsOnline.incrementAndGet();
+            shard.metrics().sessionsOnline.addAndGet(Sessions.devices(client));
             scheduler.wake(client);
         }
     }
@@ -415,7 +415,7 @@ public final class Attachments {
         if (subscriber != null && subscriber.online()) {
             subscriber.session().outbox().forgetReadAhead();
             online(subscriber, false);
-            shard.metrics().sessionsOnline.decrementAndGet();
+            shard.metrics().sessionsOnline.addAndGet(-Sessions.devices(client));
         }
     }
 

@@ -102,7 +102,7 @@ public final class Sessions implements EvictedSessions.Host {
         shard.clients().remove(client.id);
         expiry.cancel(client.id);
         client.session = null;
-        count--;
+        count -= devices(client);
         offlineMembers.remove(client);
     }
 
@@ -266,7 +266,7 @@ public final class Sessions implements EvictedSessions.Host {
             shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
         }
         client.requireSubscriber().leave();
-        shard.metrics().sessions.decrementAndGet();
+        shard.metrics().sessions.addAndGet(-devices(client));
         shard.sessionQuota().forget(client);
         return session.subscriptions().size();
     }
@@ -417,9 +417,9 @@ public final class Sessions implements EvictedSessions.Host {
             session.end();
             evicted.evictor().exclude(client);
             evicted.evictor().ended(session.row().session());
-            count--;
+            count -= devices(client);
             offlineMembers.remove(client);
-            shard.metrics().sessions.decrementAndGet();
+            shard.metrics().sessions.addAndGet(-devices(client));
             shard.sessionQuota().count(client);
         }
         SessionRow willRow = client.willRow;
@@ -518,9 +518,9 @@ public final class Sessions implements EvictedSessions.Host {
     private void host(Client client, DurableSession session) {
         client.session = session;
         client.subscriber = new DurableSubscriber(shard, client, session);
-        count++;
+        count += devices(client);
         offlineMembers.add(client);
-        shard.metrics().sessions.incrementAndGet();
+        shard.metrics().sessions.addAndGet(devices(client));
         if (client.sink() != null) {
             sinks.add(client);
             if (!shard.settings().isExempt(client.id)) {
@@ -534,5 +534,10 @@ public final class Sessions implements EvictedSessions.Host {
 
     private ClientEffects effects(Client client) {
         return new ClientEffects(shard, client);
+    }
+
+    /** What a session adds to the session counts. */
+    static int devices(Client client) {
+        return client.requireSubscriber().kind().isInternal() ? 0 : 1;
     }
 }
