@@ -146,19 +146,8 @@ public final class Outbox {
             Effects effects) {
         load();
         int size = message.bytes();
-        if (size > limits.bytesMax()) {
-            return null; // no room can be made for it
-        }
-        while (isFullFor(size)) {
-            if (WithheldRemoval.makeRoom(this, size, effects)) {
-                continue;
-            }
-            if (!isFullOfReadable(size)) {
-                break; // the withheld messages are in flight, so the excess is at most one window
-            }
-            if (!limits.dropOldest() || !dropOldest(effects)) {
-                return null;
-            }
+        if (size > limits.bytesMax() || !QueueTrimmer.makeRoom(this, size, effects)) {
+            return null;
         }
         return append(message, qos, retain, subscriptionIdentifiers, sharedFilter);
     }
@@ -372,8 +361,7 @@ public final class Outbox {
     public void passedOn(List<Queued> oldest, QueueExit exit, Effects effects) {
         for (Queued queued : oldest) {
             if (queued.seq() >= oldestSeq()) {
-                droppedSeq = queued.seq() + 1;
-                leave(queued.seq(), queued.bytes(), exit, effects);
+                removeOldest(queued, exit, effects);
             }
         }
     }
@@ -384,7 +372,7 @@ public final class Outbox {
         if (sender != null) {
             sender.ready.remove(queued.seq());
         }
-        WithheldRemoval.abandonPacketId(this, queued);
+        QueueTrimmer.abandonPacketId(this, queued);
         leave(queued.seq(), queued.bytes(), exit, effects);
     }
 
@@ -430,26 +418,11 @@ public final class Outbox {
     /** Like {@link #purge}, with another exit. */
     public int removeUnsent(long endSeq, int max, QueueExit exit, Effects effects) {
         load();
-        int dropped = 0;
-        while (dropped < max && WithheldRemoval.removeOldest(this, endSeq, exit, effects)) {
-            dropped++;
-        }
-        while (dropped < max) {
-            List<Queued> page = takeUnsent(endSeq, max - dropped);
-            if (page.isEmpty()) {
-                break;
-            }
-            for (Queued queued : page) {
-                droppedSeq = queued.seq() + 1;
-                leave(queued.seq(), queued.bytes(), exit, effects);
-            }
-            dropped += page.size();
-        }
-        return dropped;
+        return QueueTrimmer.purge(this, endSeq, max, exit, effects);
     }
 
     /** Messages that were not sent: first those in memory, which are no longer there then. */
-    private List<Queued> takeUnsent(long endSeq, int max) {
+    List<Queued> takeUnsent(long endSeq, int max) {
         List<Queued> unsent = sender == null ? List.of() : sender.ready.take(sentSeq, endSeq, max);
         if (!unsent.isEmpty()) {
             return unsent;
@@ -461,17 +434,9 @@ public final class Outbox {
         return from >= endSeq ? List.of() : store.read(session, from, endSeq, max, PURGE_BYTES);
     }
 
-    /** Drops the oldest message that was not sent; false if there is none. */
-    private boolean dropOldest(Effects effects) {
-        List<Queued> found = takeUnsent(nextSeq, 1);
-        if (found.isEmpty()) {
-            return false;
-        }
-        Queued oldest = found.getFirst();
+    void removeOldest(Queued oldest, QueueExit exit, Effects effects) {
         droppedSeq = oldest.seq() + 1;
-        effects.dropped(oldest, DropListener.Cause.QUEUE_FULL);
-        leave(oldest.seq(), oldest.bytes(), QueueExit.QUEUE_FULL, effects);
-        return true;
+        leave(oldest.seq(), oldest.bytes(), exit, effects);
     }
 
     void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {

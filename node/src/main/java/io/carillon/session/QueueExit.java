@@ -1,40 +1,43 @@
 package io.carillon.session;
 
-import java.util.Locale;
-
-/** How a message leaves a stored queue. All but the first four are drops, named by their cause. */
+/** How a message leaves a stored queue. */
 public enum QueueExit {
     /** The receiver acknowledged it, or it was sent at QoS 0. */
-    DELIVERED,
-    EXPIRED,
+    DELIVERED("delivered"),
+    EXPIRED("expired"),
 
     /** It is stored again, in another queue or at the tail of this one. */
-    MOVED,
+    MOVED("moved"),
 
     /** An operator removed it. */
-    PURGED,
+    PURGED("purged"),
 
     /** A newer message needed its space. */
-    QUEUE_FULL,
+    QUEUE_FULL("dropped-queue-full"),
 
     /** The client may not read it, and it could not be withheld any longer. */
-    NOT_AUTHORIZED,
+    NOT_AUTHORIZED("dropped-not-authorized"),
 
     /** It exceeds the client's Maximum Packet Size. */
-    TOO_LARGE,
-    POISON_TOPIC,
+    TOO_LARGE("dropped-too-large"),
+    POISON_TOPIC("dropped-poison-topic"),
 
     /** The receiver answered with an error, and no dead-letter queue took it. */
-    REJECTED,
-    SESSION_ENDED,
-    NO_GROUP_MEMBER,
+    REJECTED("dropped-rejected"),
+    SESSION_ENDED("dropped-session-ended"),
+    NO_GROUP_MEMBER("dropped-no-group-member"),
 
     /** It has QoS 0 and may have been sent before a crash. */
-    AT_MOST_ONCE;
+    AT_MOST_ONCE("dropped-at-most-once");
+
+    private final String label;
+
+    QueueExit(String label) {
+        this.label = label;
+    }
 
     /** The value of the metric label. */
     public String label() {
-        String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return compareTo(PURGED) > 0 ? "dropped-" + name : name;
+        return label;
     }
 }

@@ -18,14 +18,12 @@ import io.carillon.session.WithheldMessages;
 import io.carillon.shard.api.QueueCounters;
 import io.carillon.storage.StoreView;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -335,37 +333,12 @@ public final class StoredQueues implements QueueStore {
         if (withheld == null) {
             return readChunks(queue, fromSeq, toSeq, entriesMax, bytesMax);
         }
-        List<Queued> found = new ArrayList<>();
-        long room = bytesMax;
-        for (long from = fromSeq;
-                found.size() < entriesMax && room > 0;
-                from = found.getLast().seq() + 1) {
-            int max = entriesMax - found.size();
-            List<Queued> page =
-                    merge(
-                            withheld.read(from, toSeq, max, room),
-                            readChunks(queue, from, toSeq, max, room),
-                            max);
-            if (page.isEmpty()) {
-                break;
-            }
-            found.addAll(page);
-            room -= page.stream().mapToLong(Queued::bytes).sum();
-        }
-        return found;
-    }
-
-    /** Stops where the earlier page ends, since more may follow that one. */
-    private static List<Queued> merge(List<Queued> one, List<Queued> other, int max) {
-        if (one.isEmpty() || other.isEmpty()) {
-            return one.isEmpty() ? other : one;
-        }
-        long last = Math.min(one.getLast().seq(), other.getLast().seq());
-        return Stream.concat(one.stream(), other.stream())
-                .filter(entry -> entry.seq() <= last)
-                .sorted(Comparator.comparingLong(Queued::seq))
-                .limit(max)
-                .toList();
+        return withheld.readWith(
+                from -> readChunks(queue, from, toSeq, entriesMax, bytesMax),
+                fromSeq,
+                toSeq,
+                entriesMax,
+                bytesMax);
     }
 
     private List<Queued> readChunks(

@@ -8,6 +8,7 @@ import io.carillon.session.WithheldMessages;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.StoreView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,6 +153,39 @@ final class WithheldRows implements WithheldMessages {
             firstSeq = page.isEmpty() ? to : page.getFirst().seq();
         }
         return page;
+    }
+
+    /** Reads the whole queue in the order of positions, given pages of its regular entries. */
+    List<Queued> readWith(
+            LongFunction<List<Queued>> regular,
+            long fromSeq,
+            long toSeq,
+            int entriesMax,
+            long bytesMax) {
+        List<Queued> found = new ArrayList<>();
+        for (long room = bytesMax; found.size() < entriesMax && room > 0; ) {
+            long from = found.isEmpty() ? fromSeq : found.getLast().seq() + 1;
+            int max = entriesMax - found.size();
+            List<Queued> page = merge(read(from, toSeq, max, room), regular.apply(from));
+            if (page.isEmpty()) {
+                break;
+            }
+            found.addAll(page.subList(0, Math.min(max, page.size())));
+            room -= page.stream().mapToLong(Queued::bytes).sum();
+        }
+        return found;
+    }
+
+    /** Stops where the earlier page ends, since more may follow that one. */
+    private static List<Queued> merge(List<Queued> one, List<Queued> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() ? other : one;
+        }
+        long last = Math.min(one.getLast().seq(), other.getLast().seq());
+        return Stream.concat(one.stream(), other.stream())
+                .filter(entry -> entry.seq() <= last)
+                .sorted(Comparator.comparingLong(Queued::seq))
+                .toList();
     }
 
     private byte[] key(long seq) {
