@@ -394,6 +394,27 @@ final class PublishTest {
         assertTrue(writer.channel().config().isAutoRead());
     }
 
+    @Test
+    void aWindowOfLargeFanOutsPausesOnlyItsPublisher() {
+        limits.receiveMaximum = 100;
+        TestBroker broker = new TestBroker(limits);
+        for (int i = 0; i < 4; i++) {
+            broker.open().in(MqttVersion.V5, "r" + i).subscribed("a", QoS.AT_MOST_ONCE);
+        }
+        broker.router.held = true;
+        TestClient writer = broker.open().in(MqttVersion.V5, "w");
+        for (int id = 1; id <= 34; id++) {
+            writer.send(publish("a", "x".repeat(16_000), QoS.AT_LEAST_ONCE, id));
+        }
+        assertEquals(33, broker.router.receipts.size(), "2 MiB in four copies");
+
+        broker.open().in(MqttVersion.V5, "other").send(publish("a", "x", QoS.AT_LEAST_ONCE, 1));
+        assertEquals(34, broker.router.receipts.size());
+        broker.router.receipts.getFirst().done(STORED);
+        writer.expect(new Puback(1));
+        assertEquals(35, broker.router.receipts.size());
+    }
+
     /** [MQTT-3.2.2-11] */
     @Test
     void endsTheConnectionAboveTheMaximumQos() {

@@ -8,6 +8,9 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.session.ProtocolViolation;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the QoS 1 and 2 messages that a client may still send before we answer. 5.0 clients know
@@ -16,10 +19,18 @@ import io.carillon.session.ProtocolViolation;
  */
 @OnEventLoop
 public final class ReceiveQuota {
+    /** Below the size at which a congested log pauses all publishers. */
+    private static final long FAN_OUT_BYTES_MAX = 2 << 20;
+
     private final int receiveMaximum;
     private final boolean announced;
     private final ReadGate gate;
     private int unfinished;
+
+    /** By packet ID, what unacknowledged messages for many shards write; null before the first. */
+    private @Nullable Map<Integer, Long> fanOuts;
+
+    private long fanOutBytes;
 
     public ReceiveQuota(int receiveMaximum, boolean announced, ReadGate gate) {
         this.receiveMaximum = receiveMaximum;
@@ -44,13 +55,34 @@ public final class ReceiveQuota {
         }
     }
 
+    /** Counts all copies of a message until it is acknowledged; too many bytes pause the client. */
+    public void fansOut(int packetId, long bytes) {
+        if (fanOuts == null) {
+            fanOuts = new HashMap<>();
+        }
+        fanOuts.merge(packetId, bytes, Long::sum);
+        fanOutBytes += bytes;
+        if (fanOutBytes >= FAN_OUT_BYTES_MAX) {
+            gate.close(ReadGate.Reason.ACKNOWLEDGEMENTS);
+        }
+    }
+
     /** A packet leaves for the client; it may finish a message. */
     public void sent(Packet packet) {
         if (unfinished > 0 && finishes(packet)) {
             unfinished--;
-            if (!announced && unfinished < receiveMaximum) {
-                gate.open(ReadGate.Reason.ACKNOWLEDGEMENTS);
-            }
+        }
+        if (fanOuts != null) {
+            Long bytes =
+                    switch (packet) {
+                        case Puback ack -> fanOuts.remove(ack.packetId());
+                        case Pubrec ack -> fanOuts.remove(ack.packetId());
+                        default -> null;
+                    };
+            fanOutBytes -= bytes == null ? 0 : bytes;
+        }
+        if ((announced || unfinished < receiveMaximum) && fanOutBytes < FAN_OUT_BYTES_MAX) {
+            gate.open(ReadGate.Reason.ACKNOWLEDGEMENTS);
         }
     }
 

@@ -46,6 +46,7 @@ import org.slf4j.LoggerFactory;
 @OnEventLoop
 public final class PublishFlow implements AckQueue.Sink {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+    private static final int LARGE_MESSAGE_BYTES = 1_024;
 
     private final ClientConnection connection;
     private final Broker broker;
@@ -135,6 +136,7 @@ public final class PublishFlow implements AckQueue.Sink {
         switch (session) {
             case DurableLink durable -> {
                 quota.take();
+                countFanOut(packet, route);
                 durable.fromClient(packet);
             }
             case TransientLink transientLink -> {
@@ -165,7 +167,17 @@ public final class PublishFlow implements AckQueue.Sink {
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
+            countFanOut(packet, route);
             acks.await(ack);
+        }
+    }
+
+    /** Each shard stores its own copy, and other publishers would wait behind a window of them. */
+    private void countFanOut(Publish packet, PublishRoute route) {
+        long bytes = packet.message().bytes();
+        int copies = bytes < LARGE_MESSAGE_BYTES ? 0 : match(route).deliveryLoops().length;
+        if (copies > 2) {
+            quota.fansOut(packet.packetId(), bytes * copies);
         }
     }
 
