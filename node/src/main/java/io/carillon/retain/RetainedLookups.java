@@ -1,5 +1,6 @@
 package io.carillon.retain;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -22,6 +23,9 @@ public final class RetainedLookups {
     /** The bound on missed topics, and the usual one on superseded topics. */
     public static final int TOPICS_MAX = 1_024;
 
+    /** No replay can repeat a deletion, so more of those are kept. */
+    private static final int DELETED_MAX = 16_384;
+
     private static final long RETRY_MILLIS_MIN = 250;
     private static final long RETRY_MILLIS_MAX = 4_000;
 
@@ -31,10 +35,16 @@ public final class RetainedLookups {
         public String key() {
             return subscription.filter().text();
         }
+
+        /** The message that deletes its one topic. */
+        public Message deletion() {
+            return Message.of(Topic.of(filter.text()), new byte[0]);
+        }
     }
 
     private final LinkedHashMap<String, Subscription> pending = new LinkedHashMap<>(0);
     private final LinkedHashSet<Topic> missed = new LinkedHashSet<>(0);
+    private final LinkedHashSet<Topic> deleted = new LinkedHashSet<>(0);
     private final Set<Topic> superseded = new HashSet<>(0);
 
     // These wait for an unavailable shard.
@@ -55,8 +65,14 @@ public final class RetainedLookups {
 
     /** Notes a dropped update. Past the bound, all subscriptions are replayed instead. */
     public void missed(
-            Topic topic, Collection<Subscription> subscriptions, Consumer<Subscription> replay) {
+            Message update, Collection<Subscription> subscriptions, Consumer<Subscription> replay) {
+        Topic topic = update.topic();
         superseded.remove(topic);
+        if (update.payload().length == 0 && deleted.size() < DELETED_MAX) {
+            deleted.add(topic);
+            return;
+        }
+        deleted.remove(topic);
         if (missed.add(topic) && missed.size() + postponedMissed.size() > TOPICS_MAX) {
             missed.clear();
             postponedMissed.clear();
@@ -69,7 +85,7 @@ public final class RetainedLookups {
     }
 
     public boolean hasMissed() {
-        return !missed.isEmpty() || !postponedMissed.isEmpty();
+        return !missed.isEmpty() || !deleted.isEmpty() || !postponedMissed.isEmpty();
     }
 
     /** The next look-up that is not postponed. */
@@ -79,11 +95,30 @@ public final class RetainedLookups {
             return new Lookup(next, next.filter(), false);
         }
         while (!missed.isEmpty()) {
-            String topic = missed.removeFirst().name();
-            for (Subscription each : subscriptions) {
-                if (each.wantsRetained(true) && TopicSets.matches(each.filter().pattern(), topic)) {
-                    return new Lookup(each, TopicFilter.of(topic), true);
-                }
+            Lookup next = of(missed.removeFirst(), subscriptions);
+            if (next != null) {
+                return next;
+            }
+        }
+        return null;
+    }
+
+    /** A topic whose deletion was dropped. Ask only when no look-up is running. */
+    public @Nullable Lookup pollDeleted(Collection<Subscription> subscriptions) {
+        while (!deleted.isEmpty()) {
+            Lookup next = of(deleted.removeFirst(), subscriptions);
+            if (next != null) {
+                return next;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable Lookup of(Topic topic, Collection<Subscription> subscriptions) {
+        for (Subscription each : subscriptions) {
+            if (each.wantsRetained(true)
+                    && TopicSets.matches(each.filter().pattern(), topic.name())) {
+                return new Lookup(each, TopicFilter.of(topic.name()), true);
             }
         }
         return null;
@@ -121,6 +156,7 @@ public final class RetainedLookups {
      * @return false on overflow: the caller must discard what it has read
      */
     public boolean supersede(Topic topic, int max) {
+        deleted.remove(topic);
         boolean fits = superseded.size() < max;
         if (!fits) {
             superseded.clear();

@@ -349,6 +349,20 @@ class RetainedTest {
         assertTrue(node.rows(Spaces.QUEUES).isEmpty());
     }
 
+    @Test
+    void aSlowClientLearnsOfADeletionUnlessANewValueFollowedIt() {
+        TestClient client = TestClient.durable(node, "c").subscribe("kept/#", QoS.AT_LEAST_ONCE);
+        client.channel.congested = true;
+        node.publishRetained("kept/0", "old", QoS.AT_MOST_ONCE);
+        node.publishRetained("kept/0", "", QoS.AT_MOST_ONCE);
+        node.publishRetained("kept/1", "", QoS.AT_MOST_ONCE);
+        node.publishRetained("kept/1", "new", QoS.AT_MOST_ONCE);
+        assertEquals(List.of(), client.take());
+        client.channel.congested = false;
+        node.shards.execute("c", client.channel.attachment(), SessionCommand.WRITABLE);
+        assertEquals(List.of("kept/0=", "kept/1=new"), client.takeMessages());
+    }
+
     /** Who was too slow for new values has them in the end, one by one or all anew. */
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 1_025})

@@ -1,6 +1,8 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.connection.ClientConnection;
@@ -30,6 +32,8 @@ public final class RetainedFeed {
     /** The replay pauses while the session has this many queued messages. */
     public static final int WAITING_MAX = 64;
 
+    private static final long POLL_MILLIS = 50;
+
     private final ClientConnection connection;
     private final List<RetainedSource> sources;
     private final RouteBarrier stored;
@@ -46,6 +50,8 @@ public final class RetainedFeed {
 
     /** A read or the barrier is in flight. */
     private boolean busy;
+
+    private boolean polling;
 
     /** A delivered message may not be retained yet, so the next read waits for the barrier. */
     private boolean outdated;
@@ -123,17 +129,27 @@ public final class RetainedFeed {
         }
     }
 
-    void missed(Topic topic) {
-        if (lookups.isSuperseded(topic)) {
+    void missed(Message update) {
+        if (lookups.isSuperseded(update.topic())) {
             discardPages();
         }
         lookups.missed(
-                topic,
+                update,
                 session.subscriptions(),
-                each -> {
-                    request(each);
-                    confirm(each);
+                subscription -> {
+                    request(subscription);
+                    discardPages();
+                    confirm(subscription);
                 });
+        pollWhileShortOfMemory();
+    }
+
+    /** Unlike a full socket, the loop's memory reports no recovery. */
+    private void pollWhileShortOfMemory() {
+        if (!polling && !connection.out().congested()) {
+            polling = true;
+            schedule(POLL_MILLIS, () -> polling = false);
+        }
     }
 
     private boolean isIdle() {
@@ -154,7 +170,11 @@ public final class RetainedFeed {
 
     /** Continues while the session has capacity. Runs for each acknowledgement. */
     void sendNext() {
-        while (session.hasRoom()) {
+        while (session.hasRoom() && (pass != null || !lookups.isEmpty())) {
+            if (connection.out().takesNoMore()) {
+                pollWhileShortOfMemory();
+                return;
+            }
             if (!(pass == null ? begin() : step(pass))) {
                 return;
             }
@@ -162,7 +182,14 @@ public final class RetainedFeed {
     }
 
     private boolean begin() {
-        Lookup next = lookups.isEmpty() ? null : lookups.poll(session.subscriptions());
+        Lookup deleted = lookups.pollDeleted(session.subscriptions());
+        if (deleted != null) {
+            session.deliverRetained(
+                    deleted.deletion(), QoS.AT_MOST_ONCE, deleted.subscription(), false);
+            outdated = true;
+            return true;
+        }
+        Lookup next = lookups.poll(session.subscriptions());
         if (next == null) {
             return false;
         }
@@ -255,16 +282,16 @@ public final class RetainedFeed {
             if (!current.lookup.missed()) {
                 postponed.put(current.lookup.key(), current.cursors);
             }
-            lookups.postpone(current.lookup, this::scheduleRetry);
+            lookups.postpone(current.lookup, millis -> schedule(millis, lookups::retry));
         } else if (isIdle()) {
             lookups.reset();
         }
     }
 
-    private void scheduleRetry(long millis) {
+    private void schedule(long millis, Runnable first) {
         Runnable retry =
                 () -> {
-                    lookups.retry();
+                    first.run();
                     sendNext();
                 };
         var _ =

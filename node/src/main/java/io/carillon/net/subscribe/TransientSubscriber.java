@@ -192,19 +192,19 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                             target.identifiers(),
                             share(publication, target.sharedFilter()));
             if (publication.retain() && retained != null) {
-                tell(retained, publication.message().topic(), drop);
+                tell(retained, publication.message(), drop);
             }
         } catch (RuntimeException e) {
             connection.failed(e);
         }
     }
 
-    private static void tell(RetainedFeed feed, Topic topic, DropListener.@Nullable Cause drop) {
+    private static void tell(RetainedFeed feed, Message update, DropListener.@Nullable Cause drop) {
         if (drop == null) {
-            feed.seen(topic);
+            feed.seen(update.topic());
         } else if (drop == DropListener.Cause.SLOW_READER
                 || drop == DropListener.Cause.QUEUE_FULL) {
-            feed.missed(topic);
+            feed.missed(update);
         }
     }
 

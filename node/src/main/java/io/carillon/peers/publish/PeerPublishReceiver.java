@@ -103,7 +103,7 @@ public final class PeerPublishReceiver {
         PublishReceipt parts =
                 new PublishReceipt(outcome -> answer(from, publishing, outcome, elsewhere));
         Publication publication = publishing.publication();
-        if (publication.retain() && publication.qos().acknowledged()) {
+        if (publication.retain()) {
             retaining.accept(from);
         }
         for (Part part : publishing.parts()) {

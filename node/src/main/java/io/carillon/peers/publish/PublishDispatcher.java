@@ -56,6 +56,7 @@ public final class PublishDispatcher implements ShardDelivery {
     private static final Purpose MATCHING = new Purpose.Matching();
     private static final Purpose RETAINING = new Purpose.Retaining();
 
+    private static final Receipt UNREPORTED = Receipt.failingFast(_ -> {});
     private static final PublishOutcome OVER_BUDGET =
             Reason.NOT_SENT.because("too many messages are waiting for other nodes");
 
@@ -170,7 +171,8 @@ public final class PublishDispatcher implements ShardDelivery {
 
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
-        Receipt whole = receipt == null ? null : retained.count(receipt.share());
+        // Awaited at QoS 0 too, or a replay could read the old value and the subscriber keep it.
+        Receipt whole = retained.count(receipt == null ? UNREPORTED : receipt.share());
         loop.execute(
                 () -> dispatchOne(publication, retainingStream(publication), RETAINING, whole));
     }

@@ -334,8 +334,7 @@ final class Placement {
 
     private void missed(Publication publication, Client client, DurableSession session) {
         if (publication.retain() && client.isConnected()) {
-            RetainedFeed.of(shard, client, session, scheduler)
-                    .missed(publication.message().topic());
+            RetainedFeed.of(shard, client, session, scheduler).missed(publication.message());
         }
     }
 }

@@ -196,9 +196,9 @@ public final class RetainedFeed implements Client.Feed {
     }
 
     @Override
-    public void missed(Topic topic) {
-        outdated |= lookups.isSuperseded(topic);
-        lookups.missed(topic, session.subscriptions().values(), this::restart);
+    public void missed(Message update) {
+        outdated |= lookups.isSuperseded(update.topic());
+        lookups.missed(update, session.subscriptions().values(), this::restart);
     }
 
     private void restart(Subscription subscription) {
@@ -245,7 +245,29 @@ public final class RetainedFeed implements Client.Feed {
         }
     }
 
+    private void repeatDeletions() {
+        ClientChannel channel = client.channel;
+        while (lookups.hasMissed()
+                && channel != null
+                && !channel.congested()
+                && writer.hasRoom(0)
+                && shard.journal().takesMore()) {
+            Lookup deleted = lookups.pollDeleted(session.subscriptions().values());
+            if (deleted == null) {
+                return;
+            }
+            Subscription subscription = deleted.subscription();
+            writer.add(
+                    deleted.deletion(),
+                    QoS.AT_MOST_ONCE,
+                    subscription.options().retainAsPublished(),
+                    subscription.identifier());
+            outdated = true;
+        }
+    }
+
     private @Nullable Pass begin() {
+        repeatDeletions();
         Lookup next = lookups.poll(session.subscriptions().values());
         if (next != null) {
             pass = new Pass(next, new ReplayScan(shard.retained(), next.filter()));

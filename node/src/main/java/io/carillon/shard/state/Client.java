@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
@@ -51,8 +52,8 @@ public final class Client implements Watcher.Party {
         /** A live message of the topic was queued. */
         void seen(Topic topic);
 
-        /** A live message of the topic was dropped. */
-        void missed(Topic topic);
+        /** A live retained message was dropped. */
+        void missed(Message update);
 
         /** Goes on, if the session has room. */
         void resume();
