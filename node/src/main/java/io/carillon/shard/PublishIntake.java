@@ -187,7 +187,8 @@ final class PublishIntake {
         }
         arrival.isNew = true;
         if (unstored && !publication.keepsItsNumber()) {
-            arrival.done(REJECTED_BEFORE);
+            boolean dropped = rejections.contains(sequence, Rejections.dropped(via));
+            arrival.done(dropped ? RetainedStore.FULL : REJECTED_BEFORE);
         } else if (blocked) {
             queues.refuse(publication, arrival.targets, arrival);
         } else {
@@ -304,6 +305,9 @@ final class PublishIntake {
         private void record(PublishSequence sequence, PublishOutcome outcome) {
             try {
                 rejections.set(sequence, Rejections.unstored(via()), true);
+                if (outcome instanceof Dropped && !publication.keepsItsNumber()) {
+                    rejections.set(sequence, Rejections.dropped(via()), true);
+                }
                 shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded);
             } catch (StorageException e) {
                 LOG.error("shard {} failed to record a rejection", shard.number(), e);

@@ -114,8 +114,7 @@ final class HoldingQueue {
         long source = PublishSequence.source(session, shard.journal().firstAttachment() + ++round);
         for (Queued queued : page) {
             // Receivers distinguish only the last 64 numbers.
-            if (queued.qos() == QoS.EXACTLY_ONCE
-                    && queued.seq() >= page.getFirst().seq() + Long.SIZE) {
+            if (queued.qos().acknowledged() && queued.seq() >= page.getFirst().seq() + Long.SIZE) {
                 break;
             }
             choose(queued, source);

@@ -47,8 +47,8 @@ public final class Rejections {
         return via == null ? UNSTORED : UNSTORED + via;
     }
 
-    /** A full queue dropped it by its policy. */
-    static String dropped(@Nullable String via) {
+    /** A full queue or the retained store dropped it by its policy. */
+    public static String dropped(@Nullable String via) {
         return via == null ? DROPPED : DROPPED + via;
     }
 

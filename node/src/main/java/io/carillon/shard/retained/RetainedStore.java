@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets, clears, expires and reads the retained messages of a shard. */
 public final class RetainedStore {
+    public static final PublishOutcome FULL = new Dropped("the retained store is full");
+
     private static final int PAGE_ROWS = 256;
     private static final long PAGE_BYTES = 256 * 1024;
     private static final int EXPIRED_PER_TICK = 1_000;
@@ -92,7 +94,7 @@ public final class RetainedStore {
             outcome = diskFull;
         } else if (isFull(message)) {
             shard.metrics().refused.increment();
-            outcome = new Dropped("the retained store is full");
+            outcome = FULL;
         } else {
             Heard heard = deduplication.retained(publication);
             if (prefixFilter != null) {

@@ -1,6 +1,5 @@
 package io.carillon.shard.will;
 
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.InboundRow;
@@ -17,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the member that gets what an ended session leaves: its will, or a QoS 2 entry of its
+ * Stores the member that gets what an ended session leaves: its will, or a QoS 1 or 2 entry of its
  * queue. Stored among what it received, which it does no more, and goes with it. What was stored
  * before has to be readable. On the shard's loop.
  */
@@ -31,7 +30,7 @@ public record StoredSelection(ShardContext shard) {
     /** With {@link #LEFT}: the lower bits are the source of an attempt, not the entry's number. */
     private static final long ATTEMPT = 1L << 61;
 
-    /** A member, and at QoS 2 the number under which it gets the entry. */
+    /** A member, and at QoS 1 and 2 the number under which it gets the entry. */
     public record Choice(SharedSelection selection, @Nullable PublishSequence sequence) {}
 
     /** Deletes the row of a will, and the selection that it may have. */
@@ -54,7 +53,7 @@ public record StoredSelection(ShardContext shard) {
      * @param source differs for each attempt
      */
     public Choice ofEntry(long session, Queued queued, TopicFilter group, long source) {
-        if (queued.qos() != QoS.EXACTLY_ONCE) {
+        if (!queued.qos().acknowledged()) {
             return new Choice(shard.publisher().get().choose(group), null);
         }
         long number = queued.seq() + 1;
@@ -69,7 +68,7 @@ public record StoredSelection(ShardContext shard) {
     }
 
     public boolean has(long session, Queued queued) {
-        return queued.qos() == QoS.EXACTLY_ONCE && stored(session, queued.seq() + 1) != null;
+        return queued.qos().acknowledged() && stored(session, queued.seq() + 1) != null;
     }
 
     public void forget(long session, Queued queued) {

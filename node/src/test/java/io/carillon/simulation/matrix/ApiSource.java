@@ -22,7 +22,9 @@ record ApiSource(Fixture fixture) implements Source {
         PublishRequest request =
                 PublishRequest.newBuilder()
                         .setTopic("data/" + number)
-                        .setPayload(ByteString.copyFrom(new byte[CellSettings.PAYLOAD_BYTES]))
+                        .setPayload(
+                                ByteString.copyFrom(
+                                        new byte[CellSettings.payloadBytes(fixture.cell)]))
                         .setQos(1)
                         .setRetain(fixture.cell.retains())
                         .build();

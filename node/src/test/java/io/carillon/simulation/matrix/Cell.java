@@ -37,13 +37,18 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
             return "sinks and bridges have no ACL";
         } else if (!entry.qos.acknowledged() && receiver.isConnected() && isFull()) {
             return "QoS 0 bypasses the queue of a connected client";
+        } else if (condition == Condition.BROADCAST_OVERLOAD && !receiver.isBroadcast()) {
+            return "there is no broadcast";
+        } else if (condition == Condition.RESERVE_FULL
+                && !usesReserve()
+                && entry.admitted != PublishEntry.HANDOVER) {
+            return "the messages use neither a reserve nor a holding queue";
         } else if (entry == Entry.PRESENCE && receiver == Receiver.RETAINED_STORE) {
             return "presence events are not retained";
         } else if (entry.admitted == PublishEntry.HANDOVER && !receiver.isShared()) {
             return "only members of the group receive a handover";
         } else if (entry == Entry.DEAD_LETTER_REPLAY
-                && receiver != Receiver.WORK_QUEUE
-                && receiver.kind != QueueKind.SINK) {
+                && (receiver.kind == null || !receiver.kind.isInternal())) {
             return "the receiver has no dead-letter queue";
         } else if (entry == Entry.RETAINED_REPLAY
                 && (receiver.isShared()
@@ -64,6 +69,15 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
     boolean isFull() {
         return condition.limitsQueue()
                 || (condition == Condition.FULL_BY_MEMORY && receiver.isClean());
+    }
+
+    /**
+     * Whether the messages are the broker's own, which a rejecting queue accepts beyond its limits.
+     */
+    boolean usesReserve() {
+        return receiver.overflow == Receiver.Overflow.REJECT
+                && (entry == Entry.SPARKPLUG
+                        || !(entry.hasPublisher() || entry.movesStoredMessages()));
     }
 
     boolean isPublisherDenied() {

@@ -27,20 +27,20 @@ final class CellSettings {
     static final String NAME = "orders";
 
     static final int CAPACITY = 3;
-    static final int PAYLOAD_BYTES = 200;
+
     static final long OFFLINE_TIMEOUT_MILLIS = 2_000;
 
-    private static final long CAPACITY_BYTES = CAPACITY * (PAYLOAD_BYTES + 90L);
     private static final QueueLimits LARGE = new QueueLimits(1_000, 1 << 20, false, 20);
 
     private CellSettings() {}
 
     static NodeSetup of(Cell cell, SwitchableAcl acl, BooleanSupplier presence) {
+        long capacityBytes = CAPACITY * (payloadBytes(cell) + 90L);
         QueueLimits small =
                 new QueueLimits(
                         cell.condition().limitsCount() ? CAPACITY : LARGE.messagesMax(),
                         cell.condition() == Condition.FULL_BY_BYTES
-                                ? CAPACITY_BYTES
+                                ? capacityBytes
                                 : LARGE.bytesMax(),
                         false,
                         LARGE.inflightMax());
@@ -55,7 +55,11 @@ final class CellSettings {
                                 new QueueLimits.ClientClass(
                                         Set.of(Fixture.RECEIVER), Set.of(), small)));
         QueueLimits retained = cell.receiver() == Receiver.RETAINED_STORE ? small : LARGE;
-        long memoryBytes = cell.condition() == Condition.FULL_BY_MEMORY ? CAPACITY_BYTES : 1 << 24;
+        long memoryBytes =
+                cell.condition() == Condition.FULL_BY_MEMORY
+                                || cell.condition() == Condition.BROADCAST_OVERLOAD
+                        ? capacityBytes
+                        : 1 << 24;
         String internalId =
                 cell.receiver().kind == QueueKind.SINK
                         ? SinkSession.clientId(NAME, 0)
@@ -104,7 +108,16 @@ final class CellSettings {
                         cell.entry() == Entry.HANDOVER_ON_TIMEOUT ? OFFLINE_TIMEOUT_MILLIS : 0),
                 cell.receiver() == Receiver.WORK_QUEUE
                         ? DeclaredQueues.of(WorkQueueSpec.of(queue, CellSettings::shardOf))
-                        : DeclaredQueues.of());
+                        : DeclaredQueues.of(),
+                () -> true,
+                cell.condition() == Condition.RESERVE_FULL ? payloadBytes(cell) : 1 << 20);
+    }
+
+    /** A presence event has about 200 bytes. From 1 KiB on, a pending broadcast stays on disk. */
+    static int payloadBytes(Cell cell) {
+        return cell.condition() == Condition.FULL_BY_MEMORY && cell.entry() != Entry.PRESENCE
+                ? 2_000
+                : 200;
     }
 
     static int shardOf(String key) {

@@ -1,22 +1,15 @@
 package io.carillon.simulation.matrix;
 
 import io.carillon.admission.PublishEntry;
-import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.MessageProperties;
-import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.publish.BridgeProperty;
 import io.carillon.shard.api.QueueKind;
 import java.util.List;
 
-/**
- * An MQTT publisher: a client, a Sparkplug edge node, or a stand-in for the local end of a bridge.
- */
+/** An MQTT publisher: a client, a Sparkplug edge node, or the remote broker of a bridge. */
 final class ClientSource implements Source {
     private final Fixture fixture;
     private final Entry entry;
     private final ScriptedClient client;
-    private final MessageProperties properties;
 
     ClientSource(Fixture fixture) {
         this.fixture = fixture;
@@ -28,12 +21,7 @@ final class ClientSource implements Source {
                         : fixture.publisher();
         client.version = entry.version;
         client.persistent = entry != Entry.MQTT5_CLEAN_QOS2;
-        UserProperties mark =
-                new UserProperties(List.of(new UserProperties.Pair(BridgeProperty.NAME, "a")));
-        properties =
-                bridge
-                        ? new ForwardedProperties(false, null, null, null, mark).encode()
-                        : MessageProperties.NONE;
+        client.relayed = bridge;
     }
 
     @Override
@@ -45,12 +33,9 @@ final class ClientSource implements Source {
 
     @Override
     public Outgoing emit(int number) {
-        Message plain =
-                Fixture.message(
+        Message message =
+                fixture.message(
                         (entry == Entry.SPARKPLUG ? "spBv1.0/g/NBIRTH/" : "data/") + number);
-        return client.publish(
-                new Message(plain.topic(), plain.payload(), properties, Message.NEVER),
-                entry.qos,
-                fixture.cell.retains());
+        return client.publish(message, entry.qos, fixture.cell.retains());
     }
 }

@@ -7,6 +7,12 @@ enum Condition {
     FULL_BY_BYTES,
     /** Shards and event loops have memory for only a few messages. */
     FULL_BY_MEMORY,
+    /**
+     * The messages in flight alone exceed the bound on pending broadcasts, so pacing cannot help.
+     */
+    BROADCAST_OVERLOAD,
+    /** Full by count, and the reserve or the holding queue has capacity for one message. */
+    RESERVE_FULL,
     DISK_FULL,
     PUBLISHER_DENIED,
     READER_DENIED,
@@ -22,11 +28,18 @@ enum Condition {
     FULL_AND_LEADER_TRANSFER;
 
     boolean limitsCount() {
-        return this == FULL_BY_COUNT || (interrupts() && this != LEADER_CHANGE && this != RESTART);
+        return this == FULL_BY_COUNT
+                || this == RESERVE_FULL
+                || (interrupts() && this != LEADER_CHANGE && this != RESTART);
     }
 
     boolean limitsQueue() {
         return limitsCount() || this == FULL_BY_BYTES;
+    }
+
+    /** Whether a whole shard or its outbox must wait, and with it the bystanders. */
+    boolean blocksShard() {
+        return this == DISK_FULL || this == BROADCAST_OVERLOAD || this == RESERVE_FULL;
     }
 
     boolean changesLeader() {

@@ -8,6 +8,7 @@ import io.carillon.admission.PublishEntry;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.loop.NetCount;
 import io.carillon.session.QueueExit;
+import io.carillon.shard.api.QueueKind;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -83,7 +84,7 @@ final class Contract {
     }
 
     private boolean isStorageHealthy() {
-        return !condition.interrupts() && condition != Condition.DISK_FULL;
+        return !condition.interrupts() && !condition.blocksShard();
     }
 
     /**
@@ -91,7 +92,11 @@ final class Contract {
      */
     private boolean mayDropSilently() {
         if (condition == Condition.READER_DENIED) {
-            return cell.receiver().isClean(); // it has no stored backlog to keep
+            // Only stored QoS 1 and 2 messages are withheld.
+            return cell.receiver().isClean()
+                    || (cell.receiver().kind == QueueKind.CLIENT && !entry.qos.acknowledged());
+        } else if (condition == Condition.RESERVE_FULL && entry == Entry.HANDOVER_FROM_CLEAN) {
+            return true; // the ended clean session cannot keep them
         }
         return cell.isFull()
                 && !entry.movesStoredMessages()
@@ -122,7 +127,7 @@ final class Contract {
         fixture.bystanders.forEach(each -> checkCopies(each.received));
         destination.received().forEach(this::checkCopies);
         messages.forEach(this::checkAnswer);
-        if (condition != Condition.DISK_FULL) {
+        if (!condition.blocksShard()) {
             assertNull(unrelatedDelivery());
         }
         checkDrops();
@@ -135,6 +140,10 @@ final class Contract {
     private void checkCopies(Received received) {
         for (int number = 0; number < messages.size(); number++) {
             int max = entry.qos == QoS.EXACTLY_ONCE ? 1 : messages.get(number).transmissions;
+            if (!entry.qos.acknowledged() && cell.retains() && condition.interrupts()) {
+                max++; // the end of a recent subscription's replay is stored lazily, so it may run
+                       // again
+            }
             int copies = received.copiesOf(number);
             assertTrue(
                     copies <= (cell.isPublisherDenied() ? 0 : max),
@@ -146,8 +155,7 @@ final class Contract {
         if (cell.isPublisherDenied() && entry.reportsErrors()) {
             assertEquals(inProtocol("0x87", "NOT_SUPPORTED", "PERMISSION_DENIED"), message.code);
         } else if (message.state == Outgoing.State.REJECTED) {
-            assertTrue(
-                    cell.isFull() || condition == Condition.DISK_FULL, "no cause for " + message);
+            assertTrue(cell.isFull() || condition.blocksShard(), "no cause for " + message);
             boolean rejects = cell.isFull() && cell.receiver().overflow == Receiver.Overflow.REJECT;
             assertTrue(
                     entry.admitted != PublishEntry.BRIDGE || (cell.isFull() && !rejects),
@@ -166,7 +174,8 @@ final class Contract {
     }
 
     private String releasedCode(boolean rejects) {
-        if (rejects && cell.receiver() == Receiver.WORK_QUEUE) {
+        if (condition == Condition.BROADCAST_OVERLOAD
+                || (rejects && cell.receiver() == Receiver.WORK_QUEUE)) {
             return inProtocol("0x83", "CONGESTION", "UNAVAILABLE");
         }
         return inProtocol(
@@ -192,7 +201,7 @@ final class Contract {
                                                 + node.shards.metrics().refused.sum())
                         + netCount(NetCount.DROPPED_QUEUE_FULL)
                         + netCount(NetCount.DROPPED_NOT_ALLOWED);
-        if (cell.isFull() && isStorageHealthy() && entry.hasPublisher()) {
+        if (cell.isFull() && isStorageHealthy() && entry.hasPublisher() && !cell.usesReserve()) {
             assertTrue(counted > 0, "the receiver was never full");
         }
         if (mayDropSilently() && (entry.qos.acknowledged() || isStorageHealthy())) {

@@ -8,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
 interface Destination {
     void subscribe();
 
+    /** Empties a queue that exists from the start, and so has messages of the preparation. */
+    default void discardBacklog() {}
+
     /** Starts to consume. */
     void drain();
 

@@ -24,7 +24,7 @@ final class DisconnectSource implements Source {
             if (entry == Entry.WILL) {
                 device.will =
                         new Will(
-                                Fixture.message("data/" + i),
+                                fixture.message("data/" + i),
                                 entry.qos,
                                 fixture.cell.retains(),
                                 0,
@@ -34,6 +34,7 @@ final class DisconnectSource implements Source {
         }
         fixture.awaitIdle(devices);
         fixture.presence = false;
+        destination.discardBacklog();
         fixture.await(
                 "the events of the connects are published",
                 () -> fixture.gauge(metrics -> metrics.outboxMessages.get()) == 0);

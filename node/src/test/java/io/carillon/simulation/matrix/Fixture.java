@@ -1,5 +1,6 @@
 package io.carillon.simulation.matrix;
 
+import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.Shards;
@@ -58,6 +59,7 @@ final class Fixture {
 
     private final List<Runnable> actors = new ArrayList<>();
     private final List<Serving> crashed = new ArrayList<>();
+    private final ManualLoop timers = new ManualLoop("clients");
     private int lastId;
 
     Fixture(Cell cell, long seed) {
@@ -79,8 +81,8 @@ final class Fixture {
         }
     }
 
-    static Message message(String topic) {
-        return Message.of(Topic.of(topic), new byte[CellSettings.PAYLOAD_BYTES]);
+    Message message(String topic) {
+        return Message.of(Topic.of(topic), new byte[CellSettings.payloadBytes(cell)]);
     }
 
     /** A new client ID of that user in that shard. */
@@ -170,7 +172,12 @@ final class Fixture {
         actors.add(actor);
     }
 
+    void schedule(long millis, Runnable task) {
+        timers.schedule(millis, task);
+    }
+
     void step() {
+        timers.advanceMillis(STEP_MILLIS);
         actors.forEach(Runnable::run);
         nodes.step(STEP_MILLIS);
     }

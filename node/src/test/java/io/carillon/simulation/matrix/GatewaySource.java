@@ -61,7 +61,7 @@ final class GatewaySource implements Source {
         SnSettings settings =
                 new SnSettings(
                         1,
-                        1_024,
+                        4_096,
                         10_000,
                         3,
                         16,
@@ -99,7 +99,7 @@ final class GatewaySource implements Source {
                         fixture.cell.retains(),
                         new SnTopic.Predefined(number + 1),
                         number + 1,
-                        new byte[CellSettings.PAYLOAD_BYTES]));
+                        new byte[CellSettings.payloadBytes(fixture.cell)]));
         messages.add(new Outgoing());
         return messages.getLast();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.admission.PublishEntry;
+import io.carillon.logging.LogLevels;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.QueueKind;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -40,6 +43,20 @@ class PublishMatrixTest {
                     Entry.DEAD_LETTER_REPLAY,
                     QueueKind.HANDOVER,
                     Entry.HANDOVER_ON_DELETE);
+
+    private static String logLevel;
+
+    /** Thousands of node starts would flood the build's log. */
+    @BeforeAll
+    static void logOnlyErrors() {
+        logLevel = LogLevels.all().get("ROOT");
+        LogLevels.set("ROOT", Boolean.getBoolean("carillon.trace") ? "INFO" : "ERROR");
+    }
+
+    @AfterAll
+    static void restoreLogLevel() {
+        LogLevels.set("ROOT", logLevel);
+    }
 
     @TestFactory
     Stream<DynamicTest> everyCellKeepsTheContract() {

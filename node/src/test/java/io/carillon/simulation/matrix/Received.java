@@ -1,18 +1,18 @@
 package io.carillon.simulation.matrix;
 
-import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Message;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The copies of messages that one subscriber has received. */
 final class Received {
     private final String name;
-    private final Map<Integer, Set<Object>> copies = new HashMap<>();
+    private final Map<Integer, Map<Object, ByteBuffer>> copies = new HashMap<>();
     private final List<String> otherTopics = new ArrayList<>();
 
     Received(String name) {
@@ -24,22 +24,31 @@ final class Received {
      *
      * @param position identifies the queue entry, whose redelivery is not another copy
      */
-    void add(Topic topic, Object position) {
-        String text = topic.name();
+    void add(Message message, Object position) {
+        String text = message.topic().name();
         if (text.startsWith(Fixture.UNRELATED) || text.startsWith(Fixture.PERMITTED)) {
             otherTopics.add(text);
         } else {
-            copies.computeIfAbsent(text.charAt(text.length() - 1) - '0', _ -> new HashSet<>())
-                    .add(position);
+            copies.computeIfAbsent(text.charAt(text.length() - 1) - '0', _ -> new HashMap<>())
+                    .put(position, ByteBuffer.wrap(message.payload()));
         }
     }
 
+    /** Counts equal payloads only, since a failover may add a new pair of presence events. */
     int copiesOf(int number) {
-        return copies.getOrDefault(number, Set.of()).size();
+        Collection<ByteBuffer> payloads = copies.getOrDefault(number, Map.of()).values();
+        return payloads.stream()
+                .mapToInt(each -> Collections.frequency(payloads, each))
+                .max()
+                .orElse(0);
     }
 
     int copiesOf(String otherTopic) {
         return Collections.frequency(otherTopics, otherTopic);
+    }
+
+    void clear() {
+        copies.clear();
     }
 
     /** The number of distinct messages under test. */

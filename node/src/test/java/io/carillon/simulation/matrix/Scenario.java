@@ -36,7 +36,7 @@ final class Scenario {
         fixture.trace(condition, "begins");
         beginCondition();
         publish();
-        if (condition == Condition.DISK_FULL) {
+        if (condition.blocksShard()) {
             fixture.run(QUIET_MILLIS);
         } else {
             publishUnrelatedMessages();
@@ -125,14 +125,14 @@ final class Scenario {
         ScriptedClient client = fixture.publisher();
         client.will =
                 new Will(
-                        Fixture.message(Fixture.UNRELATED + "will"),
+                        fixture.message(Fixture.UNRELATED + "will"),
                         QoS.EXACTLY_ONCE,
                         false,
                         0,
                         -1);
-        client.publish(Fixture.message(Fixture.UNRELATED + "direct"), QoS.EXACTLY_ONCE, false);
+        client.publish(fixture.message(Fixture.UNRELATED + "direct"), QoS.EXACTLY_ONCE, false);
         client.publish(
-                Fixture.message("$delayed/0/" + Fixture.UNRELATED + "delayed"),
+                fixture.message("$delayed/0/" + Fixture.UNRELATED + "delayed"),
                 QoS.EXACTLY_ONCE,
                 false);
         fixture.awaitIdle(List.of(client));

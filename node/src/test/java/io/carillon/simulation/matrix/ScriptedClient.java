@@ -1,5 +1,6 @@
 package io.carillon.simulation.matrix;
 
+import io.carillon.bridge.InboundRelay;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -41,6 +42,9 @@ final class ScriptedClient {
     int receiveMaximum = 20;
     @Nullable Will will;
 
+    /** Whether it plays a remote broker, whose messages pass through a bridge. */
+    boolean relayed;
+
     /** While true, it acknowledges nothing, so its queue fills. */
     boolean stalled;
 
@@ -54,6 +58,7 @@ final class ScriptedClient {
     private final Map<Integer, Outgoing> published = new HashMap<>();
     private final Queue<Packet> acknowledgements = new ArrayDeque<>();
     private @Nullable Wire wire;
+    private @Nullable InboundRelay relay;
     private boolean connected;
     private long connectAtMillis;
     private int lastPacketId;
@@ -103,7 +108,12 @@ final class ScriptedClient {
         Serving running = fixture.nodes.node(node);
         while (wire != null && wire.read() instanceof Packet packet) {
             fixture.trace(id, packet);
-            handle(packet);
+            if (relay == null || !relay.accept(packet)) {
+                handle(packet);
+            }
+        }
+        if (relay != null) {
+            relay.flush(this::handle, this::write);
         }
         if (wire != null && !wire.isOpenTo(running)) {
             close();
@@ -114,6 +124,11 @@ final class ScriptedClient {
         if (wire == null && running != null && fixture.now() >= connectAtMillis) {
             wire = new Wire(running, version, bridge);
             wire.send(connect());
+            relay =
+                    relayed
+                            ? new InboundRelay(
+                                    fixture.nodes.clock(), fixture::schedule, wire::close)
+                            : null;
         }
     }
 
@@ -150,6 +165,7 @@ final class ScriptedClient {
             unanswered.clear();
         }
         wire = null;
+        relay = null;
         connected = false;
         acknowledgements.clear();
         connectAtMillis = fixture.now() + RECONNECT_MILLIS;
@@ -163,10 +179,20 @@ final class ScriptedClient {
     }
 
     private void transmit(int packetId, Packet packet) {
-        wire.send(
+        Packet next =
                 packet instanceof Publish publish
-                        ? publish.withDup(published.get(packetId).transmissions++ > 0)
-                        : packet);
+                        ? publish.withDup(published.get(packetId).transmissions > 0)
+                        : packet;
+        if (relay == null || !relay.accept(next)) {
+            write(next);
+        }
+    }
+
+    private void write(Packet packet) {
+        if (packet instanceof Publish publish) {
+            published.get(publish.packetId()).transmissions++;
+        }
+        wire.send(packet);
     }
 
     private void handle(Packet packet) {
@@ -192,10 +218,7 @@ final class ScriptedClient {
     }
 
     private void answered(int packetId, ReasonCode reason, @Nullable String text) {
-        if (bridge && reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR) {
-            close(); // as a bridge does, so that the remote broker retransmits
-            return;
-        }
+
         unanswered.remove(packetId);
         if (reason.isError()) {
             published.get(packetId).reject(reason, text);
@@ -207,8 +230,7 @@ final class ScriptedClient {
     private void receive(Publish publish) {
         int packetId = publish.packetId();
         // A persistent session's packet identifiers follow from queue positions.
-        received.add(
-                publish.message().topic(), persistent && packetId != 0 ? packetId : new Object());
+        received.add(publish.message(), persistent && packetId != 0 ? packetId : new Object());
         switch (publish.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE -> acknowledgements.add(new Puback(packetId, verdict));

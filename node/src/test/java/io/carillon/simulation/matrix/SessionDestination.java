@@ -1,9 +1,14 @@
 package io.carillon.simulation.matrix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.QueueKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Subscribers with a session each. For a bridge, a client stands in for its local end. */
 final class SessionDestination implements Destination {
@@ -56,7 +61,7 @@ final class SessionDestination implements Destination {
     @Override
     public void readWhileDenied() {
         String topic = Fixture.PERMITTED + "behind-the-backlog";
-        fixture.publisher().publish(Fixture.message(topic), QoS.AT_LEAST_ONCE, false);
+        fixture.publisher().publish(fixture.message(topic), QoS.AT_LEAST_ONCE, false);
         drain();
         fixture.await(
                 "a permitted message passes the denied backlog",
@@ -70,6 +75,25 @@ final class SessionDestination implements Destination {
             client.stalled = false;
             client.goOnline();
         }
+    }
+
+    @Override
+    public void reject(int count) {
+        goOffline();
+        assertEquals(
+                count,
+                fixture.call(
+                                fixture.shard,
+                                leader ->
+                                        new DeadLetterQueues(leader)
+                                                .skip(clients.getFirst().id, count))
+                        .count());
+        clients.getFirst().received.clear();
+    }
+
+    @Override
+    public CompletableFuture<?> replayDeadLetters(Shards leader) {
+        return new DeadLetterQueues(leader).replay(clients.getFirst().id, 0, Long.MAX_VALUE, false);
     }
 
     @Override

@@ -76,7 +76,7 @@ final class SinkDestination implements Destination {
     }
 
     private CompletableFuture<Boolean> write(Shards leader, List<Queued> entries) {
-        entries.forEach(entry -> received.add(entry.message().topic(), entry.seq()));
+        entries.forEach(entry -> received.add(entry.message(), entry.seq()));
         return entries.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : new SinkQueues(leader).passedOn(queue, entries);

@@ -21,9 +21,21 @@ final class WorkQueueDestination implements Destination {
 
     @Override
     public void subscribe() {
-        // The queue exists from the start, so it has the presence events of the preparation.
+        awaitStatus(_ -> true);
+        fixture.run(300); // for its routes to reach all nodes
+    }
+
+    @Override
+    public void discardBacklog() {
         ScriptedClient worker = worker();
-        awaitStatus(status -> status.messages() == 0);
+        fixture.await(
+                "the work queue is empty",
+                () ->
+                        fixture.gauge(
+                                        metrics ->
+                                                metrics.outboxMessages.get()
+                                                        + metrics.queuedMessages.get())
+                                == 0);
         leave(worker);
     }
 
