@@ -24,6 +24,14 @@ final class StoredRowsTest {
                     "SessionRow.storedWill",
                     "BootstrapStatus.hasData");
 
+    /** Written from feature level 3 on. The archives of the next release must have them. */
+    private static final Set<String> UNRELEASED =
+            Set.of(
+                    "QueueState.withheld",
+                    "BroadcastRow.pinned",
+                    "PendingMessage.picks",
+                    "RefusalRow.picks");
+
     private static final int SHARDS = 16;
 
     @TempDir Path folder;
@@ -37,7 +45,9 @@ final class StoredRowsTest {
                 rows.read(fields::look);
             }
         }
-        assertEquals(NOT_STORED, fields.silent(), Archive.ADVICE);
+        Set<String> expected = new TreeSet<>(NOT_STORED);
+        expected.addAll(UNRELEASED);
+        assertEquals(expected, fields.silent(), Archive.ADVICE);
     }
 
     /** These exist only briefly, so an archive can miss them unnoticed. */
