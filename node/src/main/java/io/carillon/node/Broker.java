@@ -5,7 +5,6 @@ import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
 import io.carillon.bridge.Bridges;
-import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.auth.AclKeys;
@@ -50,8 +49,8 @@ import io.carillon.node.telemetry.Telemetry;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.sink.Sinks;
 import io.carillon.storage.Store;
-import io.carillon.storage.rocks.IdleCompaction;
 import io.carillon.storage.rocks.RocksStore;
+import io.carillon.storage.rocks.SpaceReclaimer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -198,11 +197,7 @@ public final class Broker implements AutoCloseable {
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
         if (store instanceof RocksStore disk) {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
-            if (config.get(ClusterKeys.ENABLED)) {
-                parts.add(
-                        "idle compaction",
-                        IdleCompaction.start(disk, RaftLog.SPACE, ioLoops.group()));
-            }
+            parts.add("space reclaimer", SpaceReclaimer.start(disk));
             StoreMetrics.count(counted, disk, core.shards(), config);
         }
         Counters.memory(counted, config.memory());

@@ -27,6 +27,19 @@ public interface Store extends StoreView, AutoCloseable {
     /** Why the store has failed for good, or null while it is well. Never blocks. */
     @Nullable String failure();
 
+    /**
+     * True while flushes or compactions are so far behind that writes would soon block. A writer
+     * that must stay responsive takes no new work meanwhile.
+     */
+    default boolean isStalled() {
+        return false;
+    }
+
+    /** True while the disk has little free space: logs should be short, and cursors short-lived. */
+    default boolean isShortOfSpace() {
+        return false;
+    }
+
     /** Bytes on disk, roughly. */
     long diskBytes();
 

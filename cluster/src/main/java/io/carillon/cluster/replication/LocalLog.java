@@ -151,7 +151,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     @Override
     public boolean congested() {
-        return uncommittedBytes.get() >= settings.congestedBytes();
+        return uncommittedBytes.get() >= settings.congestedBytes() || store.isStalled();
     }
 
     @Override

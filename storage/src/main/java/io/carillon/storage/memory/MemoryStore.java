@@ -29,6 +29,7 @@ public final class MemoryStore implements Store {
     private long writes;
     private long syncs;
     private volatile boolean closed;
+    private volatile boolean stalled;
 
     public MemoryStore(Collection<Space> spaces) {
         for (Space space : spaces) {
@@ -56,6 +57,16 @@ public final class MemoryStore implements Store {
 
     private synchronized void release(Space space, NavigableMap<byte[], byte[]> snapshot) {
         map(space).release(snapshot);
+    }
+
+    /** Simulates a backlog of flushes and compactions. */
+    public void setStalled(boolean value) {
+        stalled = value;
+    }
+
+    @Override
+    public boolean isStalled() {
+        return stalled;
     }
 
     @Override

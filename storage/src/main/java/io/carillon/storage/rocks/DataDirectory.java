@@ -116,8 +116,19 @@ final class DataDirectory {
 
     /** The bytes that RocksDB's files take. */
     long bytes() {
+        return bytes("");
+    }
+
+    /** The size of the write-ahead log. */
+    long logBytes() {
+        return bytes(".log");
+    }
+
+    private long bytes(String suffix) {
         try (Stream<Path> files = Files.list(db())) {
-            return files.mapToLong(DataDirectory::sizeOf).sum();
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .mapToLong(DataDirectory::sizeOf)
+                    .sum();
         } catch (IOException | UncheckedIOException e) {
             throw new StorageException("can't list " + db() + ": " + e.getMessage(), e);
         }

@@ -90,6 +90,10 @@ final class OpenDb {
         return handles;
     }
 
+    Set<Space> spaces() {
+        return bySpace.keySet();
+    }
+
     int id(Space space) {
         return family(space).id();
     }

@@ -7,12 +7,14 @@ import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
@@ -44,6 +46,20 @@ public final class RocksStore implements Store {
     private volatile @Nullable StorageException failure;
     private final boolean isNew;
     private boolean closed;
+    private final WriteStall stall;
+    private volatile boolean shortOfSpace;
+
+    /** Lets closing cancel a compaction instead of waiting for it. */
+    private final CompactRangeOptions compaction =
+            new CompactRangeOptions()
+                    .setExclusiveManualCompaction(false)
+                    .setAllowWriteStall(true)
+                    .setCanceled(false);
+
+    /** A call into RocksDB. */
+    interface Maintenance<T> {
+        T run(OpenDb db) throws RocksDBException;
+    }
 
     private RocksStore(
             DataDirectory directory, boolean isNew, Diagnosis diagnosis, Tuning tuning, OpenDb db) {
@@ -52,6 +68,7 @@ public final class RocksStore implements Store {
         this.diagnosis = diagnosis;
         this.tuning = tuning;
         this.db = db;
+        this.stall = new WriteStall(tuning.writeBufferBytes());
     }
 
     /**
@@ -150,6 +167,9 @@ public final class RocksStore implements Store {
             if (!changes.rangeDeleted().isEmpty()) {
                 rangeDeleted.addAll(changes.rangeDeleted());
             }
+            if (stall.wrote(changes.sizeBytes())) {
+                stall.check(db, shortOfSpace);
+            }
             changes.clear();
         } catch (RocksDBException e) {
             throw fail(diagnosis.during("write", e));
@@ -188,6 +208,28 @@ public final class RocksStore implements Store {
     public @Nullable String failure() {
         StorageException first = failure;
         return first == null ? null : first.getMessage();
+    }
+
+    @Override
+    public boolean isStalled() {
+        long stamp = stall.mayHaveEnded() ? inUse.tryReadLock() : 0;
+        if (stamp != 0) {
+            try {
+                if (!closed) {
+                    stall.check(db, shortOfSpace);
+                }
+            } catch (RocksDBException e) {
+                throw diagnosis.during("read statistics", e);
+            } finally {
+                inUse.unlockRead(stamp);
+            }
+        }
+        return stall.isStalled() && failure == null;
+    }
+
+    @Override
+    public boolean isShortOfSpace() {
+        return shortOfSpace;
     }
 
     @Override
@@ -234,6 +276,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void close() {
+        cancelCompaction();
         long stamp = inUse.writeLock();
         try {
             if (closed) {
@@ -243,6 +286,7 @@ public final class RocksStore implements Store {
             cursors.forEach(RocksCursor::closeNative);
             cursors.clear();
             db.close(failure == null);
+            compaction.close();
             tuning.close();
             directory.release();
         } finally {
@@ -267,27 +311,21 @@ public final class RocksStore implements Store {
         }
     }
 
-    /** The number of changes written so far. */
-    long sequenceNumber() {
-        long stamp = enter();
+    private void cancelCompaction() {
+        long stamp = inUse.readLock();
         try {
-            return db.rocks().getLatestSequenceNumber();
+            if (!closed) {
+                compaction.setCanceled(true);
+            }
         } finally {
             inUse.unlockRead(stamp);
         }
     }
 
-    /**
-     * Rewrites a space with at least so many table bytes, if ranges were deleted from it. Blocks.
-     */
-    void reclaim(Space space, long tableBytesMin) {
+    <T> T maintain(Maintenance<T> call) {
         long stamp = enter();
         try {
-            String size = RocksFigure.TABLE_BYTES.property();
-            if (db.rocks().getLongProperty(db.handle(space), size) >= tableBytesMin
-                    && rangeDeleted.remove(space)) {
-                compact(space);
-            }
+            return call.run(db);
         } catch (RocksDBException e) {
             throw diagnosis.during("compact", e);
         } finally {
@@ -295,11 +333,46 @@ public final class RocksStore implements Store {
         }
     }
 
-    /** Moves what the space has in memory to a table. For tests; RocksDB does it by itself. */
+    /** Whether a range was deleted from the space since the last call. */
+    boolean pollRangeDeleted(Space space) {
+        return rangeDeleted.remove(space);
+    }
+
+    long logBytes() {
+        return directory.logBytes();
+    }
+
+    void resize(long fileBytes, boolean isShort) {
+        shortOfSpace = isShort;
+        maintain(
+                open -> {
+                    tuning.resize(open, fileBytes);
+                    return true;
+                });
+    }
+
+    /** Compacts the files that contain a key, level by level. Blocks. */
+    void compactAt(Space space, byte[] key) {
+        maintain(
+                open -> {
+                    open.rocks().compactRange(open.handle(space), key, key, compaction);
+                    return true;
+                });
+    }
+
+    void flushAll() {
+        flush(db.handles());
+    }
+
+    /** Moves what the space has in memory to a table. Blocks. */
     void flush(Space space) {
+        flush(List.of(db.handle(space)));
+    }
+
+    private void flush(List<ColumnFamilyHandle> spaces) {
         long stamp = enter();
         try (FlushOptions waits = new FlushOptions()) {
-            db.rocks().flush(waits, db.handle(space));
+            db.rocks().flush(waits, spaces);
         } catch (RocksDBException e) {
             throw diagnosis.during("flush", e);
         } finally {

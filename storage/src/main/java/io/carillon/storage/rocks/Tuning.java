@@ -8,6 +8,7 @@ import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
@@ -15,6 +16,8 @@ import org.rocksdb.Env;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -26,6 +29,11 @@ import org.rocksdb.WriteOptions;
 
 /** RocksDB's options for the load of a broker, and the native objects that they need. */
 final class Tuning implements AutoCloseable {
+    /** RocksDB's default size of a table file. */
+    static final long FILE_BYTES_MAX = 64L << 20;
+
+    private static final int BASE_LEVEL_FILES = 4;
+    private static final int COMPACTION_FILES = 8;
     private static final int OPEN_FILES_MAX = 512;
     private static final long MEMTABLE_BYTES_MAX = 64L << 20;
     private static final long LOG_FILE_BYTES_MAX = 1L << 20;
@@ -69,8 +77,10 @@ final class Tuning implements AutoCloseable {
     private final ColumnFamilyOptions space;
     private final WriteOptions write;
     private final ReadOptions read;
+    private final long writeBufferBytes;
 
     Tuning(RocksSettings settings) throws RocksDBException {
+        writeBufferBytes = settings.writeBufferBytes();
         db = owned(DBOptions.getDBOptionsFromProps(LOG_CHAIN));
         space = owned(deletionAware());
         write = owned(new WriteOptions());
@@ -100,6 +110,29 @@ final class Tuning implements AutoCloseable {
 
     ReadOptions read() {
         return read;
+    }
+
+    long writeBufferBytes() {
+        return writeBufferBytes;
+    }
+
+    /** Scales the write-ahead log and the temporary space of a compaction with the file size. */
+    void resize(OpenDb open, long fileBytes) throws RocksDBException {
+        MutableColumnFamilyOptions sizes =
+                MutableColumnFamilyOptions.builder()
+                        .setWriteBufferSize(Math.min(fileBytes, space.writeBufferSize()))
+                        .setTargetFileSizeBase(fileBytes)
+                        .setMaxBytesForLevelBase(BASE_LEVEL_FILES * fileBytes)
+                        .setMaxCompactionBytes(COMPACTION_FILES * fileBytes)
+                        .build();
+        for (ColumnFamilyHandle each : open.handles()) {
+            open.rocks().setOptions(each, sizes);
+        }
+        long logBytes =
+                fileBytes == FILE_BYTES_MAX
+                        ? db.maxTotalWalSize()
+                        : Math.min(db.maxTotalWalSize(), BASE_LEVEL_FILES * fileBytes);
+        open.rocks().setDBOptions(MutableDBOptions.builder().setMaxTotalWalSize(logBytes).build());
     }
 
     @Override
@@ -167,8 +200,14 @@ final class Tuning implements AutoCloseable {
                         .setFilterPolicy(owned(new BloomFilter(BLOOM_BITS_PER_KEY)));
         space.setTableFormatConfig(table)
                 .setWriteBufferSize(Math.min(MEMTABLE_BYTES_MAX, settings.writeBufferBytes() / 2))
+                .setMaxCompactionBytes(COMPACTION_FILES * FILE_BYTES_MAX)
                 .setMemtableMaxRangeDeletions(MEMTABLE_RANGE_DELETIONS_MAX)
                 .setLevelCompactionDynamicLevelBytes(true)
+                // RocksDB blocks writers only well beyond the limits of WriteStall.
+                .setMaxWriteBufferNumber(2 * WriteStall.UNFLUSHED_MAX)
+                .setLevel0SlowdownWritesTrigger(2 * WriteStall.LEVEL0_FILES_MAX)
+                .setLevel0StopWritesTrigger(3 * WriteStall.LEVEL0_FILES_MAX)
+                .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION)
                 // Level 0 is rewritten soon and is the write path; what stays is worth the time.
                 .setCompressionPerLevel(
                         List.of(

@@ -1,7 +1,6 @@
 package io.carillon.storage.rocks;
 
 import static io.carillon.storage.Cursors.wholeSpace;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -61,28 +60,6 @@ class RocksStoreTest extends StoreContract {
         }
         assertEquals(0, tombstonesAroundM("m", "n"));
         assertEquals(2_000, tombstonesAroundM("a", "zz"));
-    }
-
-    @Test
-    void aDeletedRangeIsReclaimedOnceTheStoreIsIdle() {
-        RocksStore rocks = (RocksStore) store;
-        try (Batch batch = store.newBatch();
-                IdleCompaction compaction = new IdleCompaction(rocks, A, 1 << 20)) {
-            for (int i = 0; i < 2_000; i++) {
-                batch.put(A, bytes("a" + i), new byte[1_000]);
-            }
-            batch.put(A, bytes("z"), bytes("kept"));
-            store.write(batch);
-            rocks.flush(A);
-            batch.deleteRange(A, bytes("a"), bytes("b"));
-            store.write(batch);
-
-            compaction.check();
-            assertTrue(rocks.read(RocksFigure.TABLE_BYTES) > 2_000_000);
-            compaction.check();
-            assertTrue(rocks.read(RocksFigure.TABLE_BYTES) < 20_000);
-            assertArrayEquals(bytes("kept"), store.get(A, bytes("z")));
-        }
     }
 
     private long tombstonesAroundM(String from, String to) {

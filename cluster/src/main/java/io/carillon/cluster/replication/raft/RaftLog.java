@@ -248,7 +248,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     @Override
     public boolean congested() {
-        return shared.backlog().congested();
+        return shared.backlog().congested() || shared.host().store().isStalled();
     }
 
     @Override

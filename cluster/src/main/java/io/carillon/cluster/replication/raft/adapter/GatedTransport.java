@@ -15,6 +15,7 @@ import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import io.microraft.transport.Transport;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -29,6 +30,7 @@ public final class GatedTransport implements Transport {
     private final LongSupplier lastLogIndex;
     private final BooleanSupplier heartbeat;
     private final Resends resends;
+    private final BiFunction<GroupMember, InstallSnapshotRequest, RaftMessage> catchUp;
     private final ElectionTimer electionTimer;
     private final boolean mayBeginEmpty;
     private final BooleanSupplier isInstalling;
@@ -47,6 +49,7 @@ public final class GatedTransport implements Transport {
             LongSupplier lastLogIndex,
             BooleanSupplier heartbeat,
             Resends resends,
+            BiFunction<GroupMember, InstallSnapshotRequest, RaftMessage> catchUp,
             ElectionTimer electionTimer,
             boolean mayBeginEmpty,
             BooleanSupplier isInstalling,
@@ -56,6 +59,7 @@ public final class GatedTransport implements Transport {
         this.lastLogIndex = lastLogIndex;
         this.heartbeat = heartbeat;
         this.resends = resends;
+        this.catchUp = catchUp;
         this.electionTimer = electionTimer;
         this.mayBeginEmpty = mayBeginEmpty;
         this.isInstalling = isInstalling;
@@ -65,6 +69,14 @@ public final class GatedTransport implements Transport {
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
         GroupMember to = (GroupMember) target;
+        transmit(
+                to,
+                message instanceof InstallSnapshotRequest offer
+                        ? catchUp.apply(to, offer)
+                        : message);
+    }
+
+    private void transmit(GroupMember to, RaftMessage message) {
         boolean stands = message instanceof PreVoteRequest || message instanceof VoteRequest;
         boolean isEmpty = !mayBeginEmpty && lastLogIndex.getAsLong() == 0;
         if (stands && (isEmpty || isInstalling.getAsBoolean())) {

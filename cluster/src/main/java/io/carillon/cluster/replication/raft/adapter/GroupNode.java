@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft.adapter;
 
+import io.carillon.cluster.replication.raft.group.Entries;
 import io.carillon.cluster.replication.raft.group.GroupMember;
 import io.carillon.cluster.replication.raft.group.Operation;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
@@ -47,6 +48,8 @@ public final class GroupNode {
      * would else have other entries of the same term, or of later ones.
      */
     private static final int TERMS_SKIPPED = 64;
+
+    private static final int SILENT_TIMEOUTS = 5;
 
     private final RaftNodeImpl node;
     private final LoopExecutor executor;
@@ -302,6 +305,55 @@ public final class GroupNode {
         if (log().snapshotIndex() < state().lastApplied()) {
             executor.inline(node::takeSnapshot);
         }
+    }
+
+    /**
+     * Limits the entries that stay before the cut, which MicroRaft bounds only by their number.
+     *
+     * @param bytes so many stay in any case
+     * @param lagBytesMax a follower that lacks more needs a snapshot; a silent one gets a quarter
+     * @return the last index that was dropped, or 0
+     */
+    public long trimTail(long bytes, long lagBytesMax) {
+        long cut = log().snapshotIndex();
+        long first = tailStart(cut, bytes);
+        LeaderState leader = state().leaderState();
+        if (leader != null) {
+            for (FollowerState follower : leader.getFollowerStates().values()) {
+                long match = follower.matchIndex();
+                boolean silent =
+                        clock.millis() - follower.responseTimestamp()
+                                > SILENT_TIMEOUTS * silenceMillisMax;
+                if (match > 0
+                        && match < first
+                        && match >= tailStart(cut, silent ? lagBytesMax / 4 : lagBytesMax)) {
+                    first = match;
+                }
+            }
+        }
+        if (first <= 1 || !log().containsLogEntry(first - 1)) {
+            return 0;
+        }
+        LogHead.dropUntil(log(), first - 1);
+        return first - 1;
+    }
+
+    /** The first index from which the entries up to the cut fit into so many bytes. */
+    private long tailStart(long cut, long bytes) {
+        long index = cut;
+        for (long room = bytes; index > 0 && log().containsLogEntry(index); index--) {
+            room -= Entries.sizeBytes(log().getLogEntry(index));
+            if (room < 0) {
+                break;
+            }
+        }
+        return index + 1;
+    }
+
+    /** The last entry that a follower is known to have; 0 if this node does not lead. */
+    public long matchIndex(GroupMember member) {
+        LeaderState leader = state().leaderState();
+        return leader == null ? 0 : leader.getFollowerState(member).matchIndex();
     }
 
     /** Ceases to lead, without asking who could go on. */

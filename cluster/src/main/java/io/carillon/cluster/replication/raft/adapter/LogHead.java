@@ -28,6 +28,15 @@ final class LogHead {
         entries.setHeadSequence(head);
     }
 
+    /** Forgets the entries up to an index, which is not beyond the cut. */
+    static void dropUntil(RaftLog log, long index) {
+        ArrayRingbuffer<?> entries = entries(log);
+        for (long sequence = entries.headSequence(); sequence < index; sequence++) {
+            entries.set(sequence, null);
+        }
+        entries.setHeadSequence(index);
+    }
+
     /** A slot may be empty, or belong to an entry that is a whole ring later. */
     private static boolean isThere(ArrayRingbuffer<?> entries, long sequence) {
         return entries.read(sequence) instanceof LogEntry entry

@@ -10,14 +10,34 @@ final class CompactionSchedule {
     private static final int LARGE_DIVISOR = 16;
     private static final int QUIET_GROWTH_DIVISOR = 1_024;
 
+    private static final int SHORT_OF_SPACE_DIVISOR = 8;
+    private static final int TAIL_DIVISOR = 4;
+    private static final int LAG_FACTOR = 8;
+
     private final RaftSettings.Retention retention;
+    private boolean shortOfSpace;
     private long emptyAtMillis;
     private long grewAtMillis;
     private long grewToBytes;
 
     CompactionSchedule(RaftSettings.Retention retention, long nowMillis) {
         this.retention = retention;
-        restart(nowMillis);
+        this.emptyAtMillis = nowMillis;
+        this.grewAtMillis = nowMillis;
+    }
+
+    void setShortOfSpace(boolean value) {
+        shortOfSpace = value;
+    }
+
+    /** What stays of a compacted log, for a follower that is behind when the leader changes. */
+    long tailBytes(long nowMillis) {
+        return bytesMax(nowMillis) / TAIL_DIVISOR;
+    }
+
+    /** What a leader keeps at most for a follower that is behind. */
+    long lagBytesMax() {
+        return fullBytes() * LAG_FACTOR;
     }
 
     /** Takes the bytes since the last compaction. If it returns true, the caller compacts. */
@@ -26,18 +46,21 @@ final class CompactionSchedule {
             grewToBytes = bytes;
             grewAtMillis = nowMillis;
         }
-        boolean quiet = nowMillis - grewAtMillis >= QUIET_MILLIS;
-        long bytesMax = quiet ? retention.bytesMax() / LARGE_DIVISOR : retention.bytesMax();
+
         boolean old = nowMillis - emptyAtMillis >= retention.ageMillisMax();
-        boolean due = bytes > 0 && (bytes >= bytesMax || old);
+        boolean due = bytes > 0 && (bytes >= bytesMax(nowMillis) || old);
         if (due || bytes == 0) {
-            restart(nowMillis);
+            emptyAtMillis = nowMillis;
+            grewToBytes = 0;
         }
         return due;
     }
 
-    private void restart(long nowMillis) {
-        emptyAtMillis = nowMillis;
-        grewAtMillis = nowMillis;
+    private long bytesMax(long nowMillis) {
+        return nowMillis - grewAtMillis >= QUIET_MILLIS ? fullBytes() / LARGE_DIVISOR : fullBytes();
+    }
+
+    private long fullBytes() {
+        return retention.bytesMax() / (shortOfSpace ? SHORT_OF_SPACE_DIVISOR : 1);
     }
 }

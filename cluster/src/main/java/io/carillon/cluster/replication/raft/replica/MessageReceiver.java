@@ -97,6 +97,8 @@ final class MessageReceiver {
         } else if (install.isOpen()) {
             node.handle(heartbeat(request, ticketOf(request)));
             install.want((GroupMember) request.getSender());
+        } else if (gate.isStalled() && !request.getLogEntries().isEmpty()) {
+            node.handle(heartbeat(request, Ticket.NONE)); // the leader repeats the entries
         } else if (isOfAnotherHistory(request)) {
             isVoid.accept(request.getTerm());
         } else if (wouldUncommit(request)) {

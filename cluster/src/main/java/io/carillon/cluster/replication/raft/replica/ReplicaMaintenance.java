@@ -21,6 +21,8 @@ final class ReplicaMaintenance {
     private static final Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
 
+    private static final long TRIM_MILLIS = 5_000;
+
     private final GroupId group;
     private final boolean isAlone;
     private final RaftSettings settings;
@@ -32,6 +34,7 @@ final class ReplicaMaintenance {
     private final CompactionSchedule compaction;
     private long compareAtMillis;
     private long comparisons;
+    private long trimAtMillis;
 
     /** Where an entry may be that followers can't take, and since when that is known. */
     private long tooLargeIndex;
@@ -135,10 +138,21 @@ final class ReplicaMaintenance {
     }
 
     private void cutIfDue() {
-        if (applier.next() == null
-                && !applier.isInstalling()
-                && compaction.isDue(rows.entryBytesSinceCut(), clock.millis())) {
+        if (applier.next() != null || applier.isInstalling()) {
+            return;
+        }
+        long now = clock.millis();
+        compaction.setShortOfSpace(gate.isShortOfSpace());
+        boolean due = compaction.isDue(rows.entryBytesSinceCut(), now);
+        if (due) {
             node.cut();
+        }
+        if (due || now >= trimAtMillis) {
+            trimAtMillis = now + TRIM_MILLIS;
+            long dropped = node.trimTail(compaction.tailBytes(now), compaction.lagBytesMax());
+            if (dropped > 0) {
+                rows.truncateLogEntriesUntil(dropped);
+            }
         }
     }
 

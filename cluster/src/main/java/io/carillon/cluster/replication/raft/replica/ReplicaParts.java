@@ -21,6 +21,7 @@ import io.carillon.cluster.replication.raft.message.MessageReader;
 import io.carillon.cluster.replication.raft.message.MessageWriter;
 import io.carillon.cluster.replication.raft.message.Outbox;
 import io.carillon.cluster.replication.raft.snapshot.Bandwidth;
+import io.carillon.cluster.replication.raft.snapshot.SnapshotCatchUp;
 import io.carillon.cluster.replication.raft.snapshot.SnapshotInstall;
 import io.carillon.cluster.replication.raft.snapshot.SnapshotSend;
 import io.carillon.cluster.replication.raft.snapshot.StateDigests;
@@ -63,6 +64,7 @@ public record ReplicaParts<R>(
         MessageReceiver intake,
         SnapshotInstall install,
         SnapshotSend send,
+        SnapshotCatchUp catchUp,
         LeadershipTransfer handover,
         ConfigurationSeal seal,
         Leadership<R> leadership,
@@ -153,6 +155,9 @@ public record ReplicaParts<R>(
         LoopExecutor executor =
                 new LoopExecutor(loop, shared.beats(), speed, electionTimer, touched);
         GroupNode[] made = new GroupNode[1];
+        SnapshotCatchUp catchUp =
+                new SnapshotCatchUp(
+                        () -> Objects.requireNonNull(made[0]), rows, messages, clock, settings);
         GatedTransport transport =
                 new GatedTransport(
                         outbox,
@@ -160,6 +165,7 @@ public record ReplicaParts<R>(
                         () -> Objects.requireNonNull(made[0]).lastIndex(),
                         executor::isHeartbeat,
                         new Resends(clock),
+                        catchUp::replace,
                         electionTimer,
                         generation.number() == 1,
                         applier::isInstalling,
@@ -254,6 +260,7 @@ public record ReplicaParts<R>(
                 intake,
                 install,
                 send,
+                catchUp,
                 handover,
                 seal,
                 new Leadership<>(

@@ -226,12 +226,16 @@ public final class ShardReplica<R> {
                     parts.node().lacksState(sender);
                     write(); // so that all that is applied is in the store
                     parts.send().fetch(sender, fetch, index, parts.node().termOf(index));
+                    parts.catchUp().fetched(sender, parts.send().progress(sender));
                 }
             }
         }
     }
 
     private void takePart(GroupMember sender, Message.Part part) {
+        if (parts.gate().isStalled()) {
+            return; // it is requested again
+        }
         try {
             parts.install().take(sender, part);
         } catch (StorageException | IllegalArgumentException e) {
@@ -252,7 +256,9 @@ public final class ShardReplica<R> {
         if (stopped) {
             return;
         }
-        parts.appender().replicate(parts.node());
+        if (!parts.gate().isStalled()) {
+            parts.appender().replicate(parts.node());
+        }
         if (!write()) {
             return; // all are told
         }
@@ -309,6 +315,7 @@ public final class ShardReplica<R> {
         if (hasOtherSuccessor()) {
             parts.node().yieldToSuccessor();
         }
+        parts.catchUp().tick();
         parts.upkeep().tick();
         parts.leadership().tick();
         if (parts.upkeep().comparesNow()) {

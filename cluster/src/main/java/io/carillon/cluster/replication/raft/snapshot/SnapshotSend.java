@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotSend {
     /** A transfer that nobody goes on with is given up after so many milliseconds. */
-    private static final long IDLE_MILLIS_MAX = 10_000;
+    static final long IDLE_MILLIS_MAX = 10_000;
 
     private static final long FRESH_MILLIS = 1_000;
 
@@ -155,6 +155,21 @@ public final class SnapshotSend {
                     touched.run();
                     transmit(to, transfer, part);
                 });
+    }
+
+    /** A transfer of the state after an entry, and roughly how many bytes it has sent. */
+    public record Progress(long transfer, long index, int indexTerm, long bytes) {}
+
+    /** Null if there is no transfer to the replica. */
+    public @Nullable Progress progress(GroupMember to) {
+        Transfer transfer = transfers.get(to);
+        return transfer == null
+                ? null
+                : new Progress(
+                        transfer.number,
+                        transfer.index,
+                        transfer.indexTerm,
+                        (long) transfer.part * partBytes);
     }
 
     /** Gives up what nobody goes on with. */

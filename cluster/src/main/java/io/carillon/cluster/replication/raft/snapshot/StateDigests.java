@@ -56,7 +56,9 @@ public final class StateDigests {
             rows.close();
             done.accept(sum.getValue());
         } else {
-            loop.schedule(pace.delayMillis(part.length), () -> goOn(rows, sum, done));
+            // The cursors keep deleted files on the disk.
+            long millis = store.isShortOfSpace() ? 1 : pace.delayMillis(part.length);
+            loop.schedule(millis, () -> goOn(rows, sum, done));
         }
     }
 }

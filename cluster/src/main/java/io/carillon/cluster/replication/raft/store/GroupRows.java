@@ -20,6 +20,7 @@ import io.microraft.persistence.RaftStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of one group: vote, log, and how far log and state are cut and applied. All writes go to
@@ -39,6 +40,9 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
     private final Supplier<Batch> batch;
     private final GroupConfiguration generation;
     private long entryBytes;
+    private long entryBytesEver;
+    private long truncatedIndex;
+    private long keptIndex = Long.MAX_VALUE;
 
     public GroupRows(
             Store store, GroupKeys keys, Supplier<Batch> batch, GroupConfiguration generation) {
@@ -194,6 +198,7 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
             Entries.write(out, entry, this);
             batch.get().put(SPACE, keys.entry(entry.getIndex()), out.toBytes());
             entryBytes += size;
+            entryBytesEver += size;
         }
     }
 
@@ -211,7 +216,28 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
 
     @Override
     public void truncateLogEntriesUntil(long index) {
-        batch.get().deleteRange(SPACE, keys.entry(0), keys.entry(index + 1));
+        truncatedIndex = Math.max(truncatedIndex, index);
+        batch.get().deleteRange(SPACE, keys.entry(0), keys.entry(Math.min(index + 1, keptIndex)));
+    }
+
+    /** Keeps the entries from this index on in the store, even if the log is cut beyond them. */
+    public void keepFrom(long index) {
+        boolean releases = index > keptIndex && keptIndex <= truncatedIndex;
+        keptIndex = index;
+        if (releases) {
+            truncateLogEntriesUntil(truncatedIndex);
+        }
+    }
+
+    /** Bytes of the entries that were written since the start. */
+    public long entryBytesEver() {
+        return entryBytesEver;
+    }
+
+    /** Null if the entry is not in the store. */
+    public @Nullable LogEntry entry(long index) {
+        byte[] value = store.get(SPACE, keys.entry(index));
+        return value == null ? null : Entries.read(index, ByteBuffer.wrap(value));
     }
 
     @Override

@@ -130,6 +130,15 @@ public final class WriteGate {
         }
     }
 
+    /** True while no new entries may be written: the store would soon block this loop. */
+    public boolean isStalled() {
+        return store.isStalled();
+    }
+
+    public boolean isShortOfSpace() {
+        return store.isShortOfSpace();
+    }
+
     /** How long the oldest write waits for the disk, in milliseconds. */
     public long waitingMillis() {
         return waitsSinceMillis == NEVER ? 0 : clock.millis() - waitsSinceMillis;

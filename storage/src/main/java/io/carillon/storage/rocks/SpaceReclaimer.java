@@ -1,0 +1,105 @@
+package io.carillon.storage.rocks;
+
+import io.carillon.storage.StorageException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Returns the disk space of deleted rows, which RocksDB does only as more is written, and keeps
+ * files and compactions small on a disk with little free space.
+ */
+public final class SpaceReclaimer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
+    private static final long INTERVAL_SECONDS = 10;
+    private static final long URGENT_INTERVAL_SECONDS = 2;
+    private static final long FILE_BYTES_MIN = 8L << 20;
+    private static final int FREE_BYTES_PER_FILE_BYTE = 128;
+    private static final long LOG_BYTES_MIN = 8L << 20;
+    private static final long QUIET_LOG_GROWTH_BYTES = 1L << 20;
+
+    private final RocksStore store;
+    private final LongSupplier freeBytes;
+    private final List<TombstoneCompaction> spaces;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private long fileBytes = Tuning.FILE_BYTES_MAX;
+    private long logBytes;
+
+    SpaceReclaimer(RocksStore store, LongSupplier freeBytes) {
+        this.store = store;
+        this.freeBytes = freeBytes;
+        this.spaces =
+                store.maintain(OpenDb::spaces).stream()
+                        .map(space -> new TombstoneCompaction(store, space, freeBytes))
+                        .toList();
+    }
+
+    public static SpaceReclaimer start(RocksStore store) {
+        SpaceReclaimer reclaimer =
+                new SpaceReclaimer(store, store.dataDir().toFile()::getUsableSpace);
+        // The native calls would pin a virtual thread's carrier.
+        Thread.ofPlatform().daemon().name("store-compaction").start(reclaimer::run);
+        return reclaimer;
+    }
+
+    private void run() {
+        try {
+            long seconds = 0;
+            while (!closed.await(seconds, TimeUnit.SECONDS) && store.failure() == null) {
+                check(seconds);
+                seconds = store.isShortOfSpace() ? URGENT_INTERVAL_SECONDS : INTERVAL_SECONDS;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** One round, so many seconds after the last. A starting node only sizes its files. */
+    void check(long seconds) {
+        try {
+            resize();
+            if (seconds > 0) {
+                releaseLog();
+                spaces.forEach(space -> space.run(seconds));
+            }
+        } catch (StorageException e) {
+            if (closed.getCount() > 0) {
+                LOG.warn("cannot reclaim disk space, will retry: {}", e.getMessage());
+            }
+        }
+    }
+
+    /** Files grow again only with a margin, because each change is written to the disk. */
+    private void resize() {
+        long free = freeBytes.getAsLong();
+        long next = Math.clamp(fileBytes, fileBytesFor(free - free / 4), fileBytesFor(free));
+        if (next != fileBytes) {
+            store.resize(next, next == FILE_BYTES_MIN);
+            fileBytes = next;
+        }
+    }
+
+    private static long fileBytesFor(long free) {
+        return Math.clamp(
+                Long.highestOneBit(free / FREE_BYTES_PER_FILE_BYTE),
+                FILE_BYTES_MIN,
+                Tuning.FILE_BYTES_MAX);
+    }
+
+    /** A write-ahead log file stays until every space has flushed its part of it. */
+    private void releaseLog() {
+        long before = logBytes;
+        logBytes = store.logBytes();
+        if (logBytes >= LOG_BYTES_MIN && Math.abs(logBytes - before) < QUIET_LOG_GROWTH_BYTES) {
+            store.flushAll();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}
