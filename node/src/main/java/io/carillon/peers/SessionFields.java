@@ -60,6 +60,7 @@ final class SessionFields {
     // From feature level 3 on.
     private static final int RECHECK = 70;
     private static final int PAUSED = 71;
+    private static final int WINDOW = 80;
 
     private static final int RETAIN = 4;
 
@@ -107,6 +108,7 @@ final class SessionFields {
             case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
             case Command(_, Packets _), Command(_, NotSent _) -> TO_SESSION;
             case Command(_, Recheck _) -> RECHECK;
+            case Command(_, SessionCommand.Window _) -> WINDOW;
             case SessionMessage.Paused _ -> PAUSED;
             case Command(_, Flow _) -> FLOW;
             case Attached _ -> ATTACHED;
@@ -144,6 +146,8 @@ final class SessionFields {
             case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
             case RECHECK -> new Command(connection, in.getFlag() ? Recheck.REWIND : Recheck.PAUSE);
+            case WINDOW ->
+                    new Command(connection, new SessionCommand.Window(getReceiveMaximum(in)));
             case PAUSED -> new SessionMessage.Paused(connection);
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
@@ -225,6 +229,7 @@ final class SessionFields {
             case Packets(var packets) -> PacketFields.put(out, packets);
             case NotSent(var items) ->
                     PacketFields.put(out, items.stream().map(NotSentPackets::encode).toList());
+            case SessionCommand.Window(int ceiling) -> out.putNumber(ceiling);
             case Recheck step -> out.putFlag(step == Recheck.REWIND);
             case Flow(boolean congested) -> out.putFlag(congested);
         }

@@ -19,6 +19,7 @@ public final class Rows {
     private static final int DURABLE = 1;
     private static final int OPENED = 2;
     private static final int GROUPS = 4;
+    private static final int SENT_MAX = 8;
     private static final int REPLAY = 1;
 
     /** What an author usually takes beside its client id. */
@@ -107,7 +108,8 @@ public final class Rows {
         row.putByte(
                 (session.durable() ? DURABLE : 0)
                         | (session.opened() ? OPENED : 0)
-                        | (hasGroups ? GROUPS : 0));
+                        | (hasGroups ? GROUPS : 0)
+                        | (session.sentMax() > 0 ? SENT_MAX : 0));
         if (hasGroups) {
             session.principal().putGroups(row);
         }
@@ -116,6 +118,9 @@ public final class Rows {
         row.putNumber(session.caller());
         row.putNumber(session.detachedAtMillis());
         row.putNumber(session.sentSeq());
+        if (session.sentMax() > 0) {
+            row.putNumber(session.sentMax());
+        }
         Will will = session.will();
         row.putByte(will == null ? 0 : 1);
         if (will != null) {
@@ -149,6 +154,7 @@ public final class Rows {
         long caller = row.getNumber();
         long detachedAtMillis = row.getNumber(0, Long.MAX_VALUE);
         long sentSeq = row.getNumber(0, Long.MAX_VALUE);
+        int sentMax = (flags & SENT_MAX) == 0 ? 0 : row.getInt(1, Integer.MAX_VALUE);
         Will will = row.getByte() == 0 ? null : getWill(row);
         return new SessionRow(
                 session,
@@ -161,7 +167,9 @@ public final class Rows {
                 (flags & OPENED) != 0,
                 detachedAtMillis,
                 will,
-                sentSeq);
+                sentSeq,
+                sentMax,
+                null);
     }
 
     /** A number on its own. */

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     if another one has replaced it
  * @param will for when the connection is lost; null if there is none, or only the store has it
  * @param sentSeq messages of the queue below this place may have been sent before
+ * @param sentMax while it is live, this many of the oldest stored messages may have been sent too;
+ *     0 if the configured window determines that. From feature level 3
  * @param storedWill the will if only the store has it: such a row is not to be written
  */
 public record SessionRow(
@@ -33,6 +35,7 @@ public record SessionRow(
         long detachedAtMillis,
         @Nullable Will will,
         long sentSeq,
+        int sentMax,
         @Nullable StoredWill storedWill) {
     private static final long REPLACED = 1;
 
@@ -61,6 +64,7 @@ public record SessionRow(
                 detachedAtMillis,
                 will,
                 sentSeq,
+                0,
                 null);
     }
 
@@ -148,6 +152,7 @@ public record SessionRow(
                 Math.max(REPLACED, detachedAtMillis), // no connection has it any more
                 will,
                 0,
+                0,
                 storedWill);
     }
 
@@ -159,6 +164,23 @@ public record SessionRow(
     public SessionRow detached(long nowMillis, long newSentSeq) {
         long at = Math.max(1, nowMillis);
         return with(principal, expirySeconds, at, will, newSentSeq, storedWill);
+    }
+
+    public SessionRow withSentMax(int messages) {
+        return new SessionRow(
+                session,
+                clientId,
+                principal,
+                durable,
+                expirySeconds,
+                attachment,
+                caller,
+                opened,
+                detachedAtMillis,
+                will,
+                sentSeq,
+                messages,
+                storedWill);
     }
 
     public SessionRow ownedBy(Principal other) {
@@ -205,6 +227,7 @@ public record SessionRow(
                 detachedAt,
                 here,
                 sent,
+                detachedAt == 0 ? sentMax : 0,
                 there);
     }
 }

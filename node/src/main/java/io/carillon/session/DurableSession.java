@@ -48,7 +48,8 @@ public final class DurableSession {
     public static DurableSession restored(SessionRow row, QueueStore store, QueueLimits limits) {
         boolean crashed = row.live();
         return new DurableSession(
-                row, new Outbox(row.session(), store, limits, row.sentSeq(), crashed));
+                row,
+                new Outbox(row.session(), store, limits, row.sentSeq(), crashed, row.sentMax()));
     }
 
     /** Takes back a stored subscription. */

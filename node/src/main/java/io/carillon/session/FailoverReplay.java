@@ -40,7 +40,8 @@ public final class FailoverReplay {
 
     private final ToSession session;
     private final boolean isNew;
-    private final int inflightMax;
+    private int inflightMax;
+    private int newestId;
     private final Unanswered unanswered = new Unanswered();
 
     /** What was sent to the client and is not done, by packet identifier. */
@@ -86,6 +87,12 @@ public final class FailoverReplay {
         this.isNew = isNew;
         this.inflightMax = inflightMax;
         this.done = new CompletedIds(inflightMax + Outbox.UNSETTLED_MAX);
+    }
+
+    /** Call before the session gets {@link SessionCommand.Window}. */
+    public void allowWindow(int ceiling) {
+        inflightMax = ceiling;
+        done.raiseMax(GrowingWindow.sentMax(ceiling));
     }
 
     // What the client sends.
@@ -174,6 +181,7 @@ public final class FailoverReplay {
             return null;
         }
         sent.put(packetId, new Sent(packet.qos() == QoS.AT_LEAST_ONCE ? Due.PUBACK : Due.PUBREC));
+        newestId = packetId;
         return packet.dup() && isNew ? packet.withDup(false) : packet;
     }
 
@@ -246,7 +254,7 @@ public final class FailoverReplay {
         if (reordered) {
             doneBefore.clear();
         }
-        done.copyTo(doneBefore);
+        done.copyTo(doneBefore, reordered ? 0 : newestId);
         unanswered.tellAgain(session);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox {
     private static final long PURGE_BYTES = 256 * 1024;
 
-    /** Messages that are done with, but not durably so, while further ones are sent. */
+    /** Finished messages that may await their commit, unless a {@link GrowingWindow} applies. */
     static final int UNSETTLED_MAX = 256;
 
     private final long session;
@@ -26,6 +26,7 @@ public final class Outbox {
 
     private boolean loaded;
     private boolean crashed;
+    private final int storedSentMax;
     private long headSeq;
     private long nextSeq;
     private long committedSeq;
@@ -57,7 +58,14 @@ public final class Outbox {
      * @param crashed true if the row says that a client was connected: more may have been sent
      *     then, though never behind so many of the messages that are stored
      */
-    Outbox(long session, QueueStore store, QueueLimits limits, long sentSeq, boolean crashed) {
+    Outbox(
+            long session,
+            QueueStore store,
+            QueueLimits limits,
+            long sentSeq,
+            boolean crashed,
+            int storedSentMax) {
+        this.storedSentMax = storedSentMax;
         this.session = session;
         this.store = store;
         this.limits = limits;
@@ -68,7 +76,7 @@ public final class Outbox {
 
     /** The queue of a session that is new: nothing is stored of it. */
     Outbox(long session, QueueStore store, QueueLimits limits) {
-        this(session, store, limits, 0, false);
+        this(session, store, limits, 0, false, 0);
         this.loaded = true;
     }
 
@@ -482,7 +490,7 @@ public final class Outbox {
             bytes = (long) (waiting * (bytesEver - first.getFirst().bytesBefore()));
             lastQos0Seq = nextSeq - 1; // it may be one
             if (crashed) {
-                int sentMax = limits.inflightMax() + UNSETTLED_MAX;
+                int sentMax = Math.max(storedSentMax, limits.inflightMax() + UNSETTLED_MAX);
                 sentSeq = Math.max(sentSeq, store.placeBehind(session, sentMax));
             }
         }

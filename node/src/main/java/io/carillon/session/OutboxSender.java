@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a stored queue to one connection, and tracks the messages in flight. It makes one pass over
@@ -21,15 +22,15 @@ import java.util.Set;
  * #rewind}.
  */
 public final class OutboxSender {
-    /**
-     * Bounds the progress row. A crash adds at most one window and {@link Outbox#UNSETTLED_MAX}.
-     */
+    /** Bounds the progress row. A crash adds at most {@link GrowingWindow#sentMax}. */
     static final int RESERVATIONS_MAX = 8_192;
 
     final ReadAhead ready;
     private final Outbox queue;
     private final int window;
     private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
+    private long inflightBytes;
+    private @Nullable GrowingWindow growing;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
@@ -49,6 +50,19 @@ public final class OutboxSender {
         this.queue = queue;
         this.ready = ready;
         this.window = window;
+    }
+
+    /** Lets the window grow up to the connection's ceiling, within this node's limits. */
+    public void allowWindow(int ceiling) {
+        if (growing == null) {
+            int most = GrowingWindow.ceiling(queue.limits(), ceiling, 0);
+            growing = new GrowingWindow(queue, Math.min(window, most), most);
+        }
+    }
+
+    /** Null until {@link #allowWindow}. */
+    public @Nullable GrowingWindow growing() {
+        return growing;
     }
 
     int inflight() {
@@ -76,6 +90,9 @@ public final class OutboxSender {
      * window is one of messages that are stored, too.
      */
     boolean hasWindow() {
+        if (growing != null && growing.isStored()) {
+            return growing.allowsMore(inflight.size(), inflightBytes);
+        }
         return inflight.size() < window
                 && queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1);
     }
@@ -101,6 +118,7 @@ public final class OutboxSender {
      * [MQTT3-4.6.0-6]. Nothing is sent again while the connection lasts.
      */
     void sendQueued(long committedSeq, long nowMillis, Effects effects) {
+        adaptWindow(nowMillis);
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
         while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
             Queued next = ready.first();
@@ -110,6 +128,13 @@ public final class OutboxSender {
             }
             ready.removeFirst();
             send(next, packetId, nowMillis, effects);
+        }
+        adaptWindow(nowMillis);
+    }
+
+    private void adaptWindow(long nowMillis) {
+        if (growing != null) {
+            growing.adapt(inflight.size(), nowMillis);
         }
     }
 
@@ -193,6 +218,7 @@ public final class OutboxSender {
             return;
         }
         inflight.put(packetId, Sent.of(next, again));
+        inflightBytes += next.bytes();
         effects.send(publish(next, message, again, packetId)); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
     }
 
@@ -257,6 +283,7 @@ public final class OutboxSender {
         if (!sent.released()) {
             Sent released = sent.release();
             inflight.put(packetId, released);
+            inflightBytes -= sent.bytes();
             queue.released(sent, effects);
         }
         effects.sendAfterCommit(new Pubrel(packetId)); // [MQTT-4.3.3-4]
@@ -291,6 +318,7 @@ public final class OutboxSender {
      */
     public void withhold(int packetId, Queued entry, Effects effects) {
         Sent sent = Objects.requireNonNull(inflight.remove(packetId));
+        inflightBytes -= sent.bytes();
         WithheldMessages withheld = queue.setAside(entry);
         hasWithheld = true;
         if (!sent.again() || sent.qos() != QoS.EXACTLY_ONCE) {
@@ -307,6 +335,10 @@ public final class OutboxSender {
     void finish(int packetId, QueueExit exit, Effects effects) {
         Sent sent = inflight.remove(packetId);
         if (sent != null) {
+            inflightBytes -= sent.bytes();
+            if (growing != null) {
+                growing.answered();
+            }
             boolean withheld = unreserve(sent.seq());
             queue.leave(sent.seq(), sent.bytes(), exit, effects);
             if (withheld) {

@@ -15,6 +15,7 @@ public sealed interface SessionCommand
                 SessionCommand.Recheck,
                 SessionCommand.Packets,
                 SessionCommand.Flow,
+                SessionCommand.Window,
                 SessionCommand.Detach {
 
     /** The client takes packets again. */
@@ -25,6 +26,9 @@ public sealed interface SessionCommand
 
     /** The client takes no more packets for now, or takes them again. */
     record Flow(boolean congested) implements SessionCommand {}
+
+    /** The client is fast, and its in-flight window may grow to this size. From feature level 3. */
+    record Window(int ceiling) implements SessionCommand {}
 
     /** The two steps that offer withheld messages again. From feature level 3. */
     enum Recheck implements SessionCommand {

@@ -1,10 +1,10 @@
 package io.carillon.session;
 
 /**
- * How many messages a transient session may have in flight. It doubles whenever the client answers
- * a full window within {@value #PERIOD_MILLIS} ms, and falls to what the client answers in that
- * time. So a fast client is not idle while its acknowledgements travel, and a slow member of a
- * shared group does not sit on messages.
+ * How many messages a session may have in flight. It doubles whenever the client answers a full
+ * window within one period, and falls to what the client answers in that time. So a fast client is
+ * not idle while its acknowledgements travel, and a slow member of a shared group does not sit on
+ * messages.
  */
 final class WindowLimit {
     static final long PERIOD_MILLIS = 100;
@@ -20,6 +20,7 @@ final class WindowLimit {
 
     private final int least;
     private final int most;
+    private final long periodMillis;
     private int messages;
 
     // Since the last change.
@@ -29,12 +30,24 @@ final class WindowLimit {
 
     /** A keep-alive of 0 sets no bound. */
     WindowLimit(int least, int most, int keepAliveSeconds) {
+        this(PERIOD_MILLIS, least, ceiling(least, most, keepAliveSeconds));
+    }
+
+    private WindowLimit(long periodMillis, int least, int most) {
+        this.periodMillis = periodMillis;
         this.least = least;
-        this.most =
-                keepAliveSeconds == 0
-                        ? most
-                        : Math.clamp((long) keepAliveSeconds * SLOWEST_RATE, least, most);
+        this.most = most;
         this.messages = least;
+    }
+
+    static WindowLimit withPeriod(int least, int most, long periodMillis) {
+        return new WindowLimit(periodMillis, least, most);
+    }
+
+    static int ceiling(int least, int most, int keepAliveSeconds) {
+        return keepAliveSeconds == 0
+                ? most
+                : Math.clamp((long) keepAliveSeconds * SLOWEST_RATE, least, most);
     }
 
     boolean allowsMore(int inFlight, long inFlightBytes) {
@@ -48,9 +61,9 @@ final class WindowLimit {
     /** To be called before a message is sent, or would be if the window had room. */
     void adapt(int inFlight, long nowMillis) {
         long elapsed = nowMillis - sinceMillis;
-        if (elapsed >= PERIOD_MILLIS || elapsed < 0) {
+        if (elapsed >= periodMillis || elapsed < 0) {
             change(
-                    Math.min(messages, answered * PERIOD_MILLIS / Math.max(elapsed, PERIOD_MILLIS)),
+                    Math.min(messages, answered * periodMillis / Math.max(elapsed, periodMillis)),
                     nowMillis);
         } else if (answered >= messages && wasFull) {
             change(2L * messages, nowMillis);

@@ -318,6 +318,11 @@ final class Leadership {
                             clientId,
                             attachment,
                             (client, session) -> commands.recheck(client, session, step));
+            case SessionCommand.Window(int ceiling) ->
+                    withSession(
+                            clientId,
+                            attachment,
+                            (client, session) -> scheduler.allowWindow(client, session, ceiling));
             // The scheduler asks the channel itself whether it is congested.
             case SessionCommand.Flow _ ->
                     withSession(clientId, attachment, (client, _) -> scheduler.wake(client));

@@ -25,6 +25,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
 import io.carillon.session.NotSent;
+import io.carillon.session.QueueLimits;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.ClientChannel;
 import java.util.List;
@@ -61,6 +62,32 @@ final class DurableLinkTest {
                 broker.sessions.packets);
         assertEquals(0, broker.router.published.size());
         client.expectNothing();
+    }
+
+    @Test
+    void aBurstLetsTheWindowGrowWithinTheKeepAliveUnderEachLeader() {
+        limits.queue = new QueueLimits(1_000, 1 << 20, false, 64, 1_024);
+        broker = new TestBroker(limits);
+        broker.open()
+                .in(
+                        new Connect(
+                                MqttVersion.V3_1_1,
+                                "c",
+                                false,
+                                30,
+                                null,
+                                null,
+                                null,
+                                ConnectProperties.DEFAULT));
+        for (int id = 1; id <= 128; id++) {
+            assertEquals(List.of(), broker.sessions.windows);
+            channel().send(List.of(publish("a", "x", QoS.AT_LEAST_ONCE, id)));
+            broker.pass(id <= 64 ? 20 : 1);
+        }
+        assertEquals(List.of(150), broker.sessions.windows);
+        channel().leaderChanged();
+        broker.pass(1);
+        assertEquals(List.of(150, 150), broker.sessions.windows);
     }
 
     @Test

@@ -22,6 +22,7 @@ final class FakeSessions implements SessionOwner {
     final List<Detached> detached = new ArrayList<>();
     final List<NotSent.Item> notSent = new ArrayList<>();
     final List<SessionCommand.Recheck> rechecks = new ArrayList<>();
+    final List<Integer> windows = new ArrayList<>();
     final List<Packet> packets = new ArrayList<>();
     final List<SubscribeCommand> subscribes = new ArrayList<>();
     final Map<String, AttachRequest> live = new HashMap<>();
@@ -68,6 +69,7 @@ final class FakeSessions implements SessionOwner {
             case SessionCommand.Packets(var batch) -> packets.addAll(batch);
             case NotSent(var items) -> notSent.addAll(items);
             case SessionCommand.Recheck step -> rechecks.add(step);
+            case SessionCommand.Window(int ceiling) -> windows.add(ceiling);
             case SessionCommand.Flow _ -> drained++;
         }
     }

@@ -112,7 +112,8 @@ public final class ConnectedStage implements Stage {
                                 client,
                                 quota,
                                 attached.sessionPresent(),
-                                negotiated.connect().properties().receiveMaximum())
+                                negotiated.connect().properties().receiveMaximum(),
+                                negotiated.keepAliveSeconds())
                         : new TransientLink(connection, broker, client, negotiated, quota);
         this.broker = broker;
         this.open = open;

@@ -19,6 +19,7 @@ import io.carillon.net.loop.ReadGate;
 import io.carillon.session.DeniedTopics;
 import io.carillon.session.DropRecord;
 import io.carillon.session.FailoverReplay;
+import io.carillon.session.GrowingWindow;
 import io.carillon.session.NotSent;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.PublishOutcome;
@@ -49,6 +50,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final @Nullable FailoverReplay replay;
 
     private final ShardFeatures features;
+    private final int windowCeiling;
+    private boolean windowAllowed;
+
+    /** Null if the window is fixed, or already allowed to grow. */
+    private @Nullable BurstDetector bursts;
+
     private List<Packet> batch = new ArrayList<>();
     private @Nullable List<NotSent.Item> notSent;
 
@@ -67,7 +74,8 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
             Client client,
             ReceiveQuota quota,
             boolean sessionPresent,
-            int receiveMaximum) {
+            int receiveMaximum,
+            int keepAliveSeconds) {
         this.connection = connection;
         this.owner = broker.sessions();
         this.client = client;
@@ -77,13 +85,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.poison = new PoisonWatch(connection, broker, client);
         QueueLimits limits = broker.limits().queue().of(client.principal());
         this.unansweredBytesMax = limits.bytesMax();
+        int window = Math.min(receiveMaximum, limits.inflightMax());
+        this.windowCeiling = GrowingWindow.ceiling(limits, receiveMaximum, keepAliveSeconds);
+        this.bursts =
+                BurstDetector.isUseful(window, windowCeiling) ? new BurstDetector(window) : null;
         this.replay =
-                owner.leadersChange()
-                        ? new FailoverReplay(
-                                this,
-                                !sessionPresent,
-                                Math.min(receiveMaximum, limits.inflightMax()))
-                        : null;
+                owner.leadersChange() ? new FailoverReplay(this, !sessionPresent, window) : null;
     }
 
     /** A QoS 2 PUBLISH, or another packet that the session answers. */
@@ -163,6 +170,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         } else if (connection.write(packet)) {
             poison.sent(packet);
             connection.publishSent();
+            if (bursts != null
+                    && packet.qos().acknowledged()
+                    && bursts.completesBurst(connection.deliveryLoop().loop().ticker())
+                    && features.atLevel3()) {
+                allowWindow();
+            }
         } else {
             drop(
                     packet,
@@ -170,6 +183,15 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
                     DropRecord.Reason.TOO_LARGE,
                     NotSent.Cause.TOO_LARGE);
         }
+    }
+
+    private void allowWindow() {
+        bursts = null;
+        windowAllowed = true;
+        if (replay != null) {
+            replay.allowWindow(windowCeiling);
+        }
+        send(new SessionCommand.Window(windowCeiling));
     }
 
     private boolean isWithholdable(Publish packet) {
@@ -258,6 +280,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         batch.clear(); // what matters of it is told again
         stopWatch(); // that leader begins a new pass
         owner.leaderChangeSeen(client.id(), client.attachment());
+        if (windowAllowed) {
+            send(new SessionCommand.Window(windowCeiling));
+        }
         if (replay != null) {
             replay.leaderChanged();
         }

@@ -104,7 +104,11 @@ final class LocalClients implements LocalLeaderLink.Listener {
         switch (command) {
             case Detach end -> links.end(connection, end);
             case Flow(boolean congested) -> links.flow(connection, congested);
-            case SubscribeCommand _, Packets _, NotSent _, SessionCommand.Recheck _ -> {
+            case SubscribeCommand _,
+                    Packets _,
+                    NotSent _,
+                    SessionCommand.Recheck _,
+                    SessionCommand.Window _ -> {
                 // What an earlier leader was sent, the connection sends again by itself.
                 if (connection.changesUnanswered == 0) {
                     links.send(connection, command);

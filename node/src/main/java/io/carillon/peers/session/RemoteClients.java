@@ -88,7 +88,7 @@ final class RemoteClients {
                                     each ->
                                             shards.execute(
                                                     channel.clientId(), channel.attachment, each));
-            case SubscribeCommand _, NotSent _, SessionCommand.Recheck _ ->
+            case SubscribeCommand _, NotSent _, SessionCommand.Recheck _, SessionCommand.Window _ ->
                     shards.execute(channel.clientId(), channel.attachment, command);
         }
     }

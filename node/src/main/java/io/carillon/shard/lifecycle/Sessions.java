@@ -282,17 +282,18 @@ public final class Sessions implements EvictedSessions.Host {
         SessionRow before = session == null ? null : session.row();
         SessionRow row =
                 new SessionRow(
-                        before == null ? nextSession++ : before.session(),
-                        client.id,
-                        client.principal,
-                        true,
-                        request.sessionExpirySeconds(),
-                        client.attachment,
-                        request.caller(),
-                        opened,
-                        0,
-                        request.will(),
-                        before == null ? 0 : before.sentSeq());
+                                before == null ? nextSession++ : before.session(),
+                                client.id,
+                                client.principal,
+                                true,
+                                request.sessionExpirySeconds(),
+                                client.attachment,
+                                request.caller(),
+                                opened,
+                                0,
+                                request.will(),
+                                before == null ? 0 : before.sentSeq())
+                        .withSentMax(before == null ? 0 : before.sentMax());
         if (session == null) {
             session = DurableSession.opened(row, shard.queues(), shard.settings().queue(client.id));
             host(client, session);

@@ -1,14 +1,19 @@
 package io.carillon.shard.queue;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
+import io.carillon.session.GrowingWindow;
 import io.carillon.session.Outbox;
+import io.carillon.session.OutboxSender;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.will.StoredWills;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +62,14 @@ public final class SendScheduler {
         }
     }
 
+    public void allowWindow(Client client, DurableSession session, int ceiling) {
+        OutboxSender sender = session.outbox().sender();
+        if (sender != null) {
+            sender.allowWindow(ceiling);
+            wake(client);
+        }
+    }
+
     private void run() {
         List<Client> now = new ArrayList<>();
         while (now.size() < TURN_CLIENTS_MAX && !due.isEmpty()) {
@@ -78,6 +91,7 @@ public final class SendScheduler {
                 if (shard.queues().isMemoryFull()) {
                     forgetReadAhead();
                 }
+                tendWindow(session, effects);
                 settle(client, session);
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
@@ -89,6 +103,22 @@ public final class SendScheduler {
                     channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
                 }
             }
+        }
+    }
+
+    private void tendWindow(DurableSession session, ClientEffects effects) {
+        OutboxSender sender = session.outbox().sender();
+        GrowingWindow window = sender == null ? null : sender.growing();
+        if (window != null && shard.journal().takesMore()) {
+            window.storeIfNeeded(sentMax -> storeSentMax(session, sentMax, effects));
+        }
+    }
+
+    private void storeSentMax(DurableSession session, int sentMax, ClientEffects effects) {
+        if (sentMax > session.row().sentMax()) {
+            SessionRow row = StoredWills.read(shard, session.row()).withSentMax(sentMax);
+            effects.append(new ShardRecord.SessionSaved(row, false));
+            session.replace(StoredWills.connected(row));
         }
     }
 

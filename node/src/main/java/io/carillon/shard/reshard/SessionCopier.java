@@ -63,7 +63,9 @@ final class SessionCopier {
                         old.opened(),
                         old.detachedAtMillis(),
                         old.will(),
-                        old.sentSeq());
+                        old.sentSeq(),
+                        old.sentMax(),
+                        null);
         scratch.putNumber(NUMBERS, Keys.of(old.session()), number);
         if (old.hasWill()) {
             scratch.putNumber(

@@ -47,6 +47,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
     private long generation;
     private DeniedTopics denied = new DeniedTopics();
     private boolean pausing;
+    private boolean windowAllowed;
     volatile boolean congested;
 
     private TestConnection(TestNode node, String id, int receiveMaximum) {
@@ -199,6 +200,21 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
         }
     }
 
+    void allowWindow() {
+        io(
+                () -> {
+                    windowAllowed = true;
+                    link().allowWindow(receiveMaximum);
+                    announceWindow();
+                });
+    }
+
+    private void announceWindow() {
+        if (windowAllowed) {
+            node.sessions.execute(id, attachment(), new SessionCommand.Window(receiveMaximum));
+        }
+    }
+
     void deny(String topic) {
         deniedTopic = topic;
         generation++;
@@ -343,6 +359,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                     }
                     batch.clear();
                     node.sessions.leaderChangeSeen(id, attachment());
+                    announceWindow();
                     beginPass();
                     link().leaderChanged();
                     flush();

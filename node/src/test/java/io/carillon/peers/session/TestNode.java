@@ -68,7 +68,7 @@ final class TestNode {
         this.dispatch = new TestDispatch(this, replicas);
         ShardSettings settings =
                 new ShardSettings(
-                        new QueueLimits(10_000, 1 << 24, false, INFLIGHT_MAX),
+                        new QueueLimits(10_000, 1 << 24, false, INFLIGHT_MAX, 1_024),
                         true,
                         1_000,
                         1_000,

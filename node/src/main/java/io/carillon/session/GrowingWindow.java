@@ -1,0 +1,80 @@
+package io.carillon.session;
+
+import java.util.function.IntConsumer;
+
+/**
+ * The in-flight window of a persistent session with a fast client. Sending stores nothing, so
+ * recovery needs a bound on what may have been sent. The window stays at its initial size until a
+ * larger bound is durable.
+ */
+public final class GrowingWindow {
+    /** Longer than a clean session's, because the round trip can include two busy nodes. */
+    public static final long PERIOD_MILLIS = 500;
+
+    /** Keeps {@link #sentMax} far from the packet identifiers of withheld messages. */
+    private static final int GROWN_MAX = 2_048;
+
+    /** A commit can take several of the client's round trips. */
+    private static final int UNSETTLED_WINDOWS = 3;
+
+    private static final long NOT_STORED = Long.MAX_VALUE;
+
+    private final Outbox queue;
+    private final int least;
+    private final int most;
+    private final WindowLimit limit;
+    private long storedAt = NOT_STORED;
+
+    GrowingWindow(Outbox queue, int least, int most) {
+        this.queue = queue;
+        this.least = least;
+        this.most = most;
+        this.limit = WindowLimit.withPeriod(least, most, PERIOD_MILLIS);
+    }
+
+    /** The largest window for a client. A keep-alive of 0 sets no bound. */
+    public static int ceiling(QueueLimits limits, int receiveMaximum, int keepAliveSeconds) {
+        int least = limits.inflightMax();
+        int most = Math.max(least, Math.min(limits.fastInflightMax(), GROWN_MAX));
+        return Math.min(receiveMaximum, WindowLimit.ceiling(least, most, keepAliveSeconds));
+    }
+
+    /** How many stored messages may have been sent with a window of this size. */
+    static int sentMax(int window) {
+        return window
+                + Outbox.UNSETTLED_MAX
+                + (window > GROWN_MAX ? 0 : UNSETTLED_WINDOWS * window);
+    }
+
+    boolean isStored() {
+        return queue.isSettled(storedAt);
+    }
+
+    boolean allowsMore(int inFlight, long inFlightBytes) {
+        return limit.allowsMore(inFlight, inFlightBytes) && hasFewerUnsettled(sentMax(most) - most);
+    }
+
+    private boolean hasFewerUnsettled(int max) {
+        return queue.isSettled(queue.doneEver() - max + 1);
+    }
+
+    void answered() {
+        limit.answered();
+    }
+
+    void adapt(int inFlight, long nowMillis) {
+        limit.adapt(inFlight, nowMillis);
+    }
+
+    /**
+     * Has the larger bound appended to the log, once the initial one limits the client. Not
+     * earlier, because a crash drops the QoS 0 messages within the bound.
+     */
+    public void storeIfNeeded(IntConsumer append) {
+        if (storedAt == NOT_STORED
+                && (limit.allowsMore(least, 0) || !hasFewerUnsettled(Outbox.UNSETTLED_MAX))) {
+            append.accept(sentMax(most));
+            storedAt = queue.unsettle();
+        }
+    }
+}
