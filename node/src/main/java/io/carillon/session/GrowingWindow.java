@@ -23,6 +23,7 @@ public final class GrowingWindow {
     private final int least;
     private final int most;
     private final WindowLimit limit;
+    private final BacklogTrend trend = new BacklogTrend();
     private long storedAt = NOT_STORED;
 
     GrowingWindow(Outbox queue, int least, int most) {
@@ -60,6 +61,14 @@ public final class GrowingWindow {
 
     void answered() {
         limit.answered();
+        trend.answered();
+    }
+
+    /**
+     * Call after sending: the client's round trip in milliseconds if it falls behind, or else 0.
+     */
+    public long sampleLag(long nowMillis) {
+        return trend.sample(queue.unsent(), queue.inflight(), nowMillis);
     }
 
     void adapt(int inFlight, long nowMillis) {

@@ -98,6 +98,11 @@ public final class Outbox {
         return sender != null && !sender.hasWindow();
     }
 
+    /** Committed messages that wait for the connected client's window. */
+    long unsent() {
+        return sender == null ? 0 : Math.min(messages, committedSeq - sender.ready.nextSeq());
+    }
+
     public int inflight() {
         return sender == null ? 0 : sender.inflight();
     }

@@ -11,6 +11,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
@@ -399,6 +400,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     public void readLed(RetainedQuery query, Consumer<@Nullable RetainedPage> sink) {
         Shard shard = shards[query.shard()];
         shard.inbox().execute(() -> sink.accept(shard.read(query)));
+    }
+
+    @Override
+    public ConsumerLag consumerLag() {
+        return metrics.consumerLag;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ final class FakeSessions implements SessionOwner {
     boolean sessionPresent;
     boolean congested;
     boolean lagging;
+    private final ConsumerLag consumerLag = new ConsumerLag();
     @Nullable String fullDisk;
     int drained;
     private long attachments;
@@ -82,6 +84,11 @@ final class FakeSessions implements SessionOwner {
     @Override
     public boolean leadersChange() {
         return leadersChange;
+    }
+
+    @Override
+    public ConsumerLag consumerLag() {
+        return consumerLag;
     }
 
     @Override

@@ -269,6 +269,9 @@ public final class ConnectedStage implements Stage {
     @Override
     public void fromSession(List<Packet> packets) {
         if (session instanceof DurableLink durable) {
+            if (publish != null) {
+                publish.fromSession(packets);
+            }
             durable.fromSession(packets);
         }
     }

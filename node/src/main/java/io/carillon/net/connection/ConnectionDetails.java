@@ -41,7 +41,7 @@ public final class ConnectionDetails {
                 reasons.add(
                         switch (reason) {
                             case CONNECTING -> "reads paused: authentication is in progress";
-                            case BACK_PRESSURE ->
+                            case PACING, BACK_PRESSURE ->
                                     "reads paused by backpressure: it publishes faster than messages can be stored or delivered";
                             case ACKNOWLEDGEMENTS ->
                                     "reads paused: its in-flight window is full of messages waiting to be stored";

@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.session.Watcher;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -51,6 +52,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final Runnable drain = this::drain;
     private final Runnable flush = this::flush;
     private volatile @Nullable Watcher watcher;
+    private @Nullable PublishPacer pacer;
 
     /** The time of this turn, once something is written in it and somebody has asked. */
     private long turnMillis = NOT_READ;
@@ -103,6 +105,15 @@ public final class EventLoopDelivery implements DeliveryLoop {
     /** For publishers that wait until the node has stopped lagging, which takes longer. */
     public BackPressure lagPressure() {
         return lagPressure;
+    }
+
+    /** Created by the loop's first publisher. */
+    @OnEventLoop
+    public PublishPacer pacer(ConsumerLag lag) {
+        if (pacer == null) {
+            pacer = new PublishPacer(loop, lag.subscribe());
+        }
+        return pacer;
     }
 
     public Timeouts timeouts() {

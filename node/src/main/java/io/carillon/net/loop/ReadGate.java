@@ -18,7 +18,9 @@ public final class ReadGate {
         /** Much waits for other nodes: SUBSCRIBEs, or what a session elsewhere has not answered. */
         SUBSCRIBING(8),
         /** The client publishes more than it may. */
-        PUBLISH_RATE(16);
+        PUBLISH_RATE(16),
+        /** Deliveries go first, and the client waits for its turn to publish. */
+        PACING(32);
 
         private final int bit;
 

@@ -21,6 +21,7 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.PublishPacer;
 import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.TransientLink;
@@ -55,6 +56,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final ReceiveQuota quota;
     private final PublishRoutes routes;
     private final AckQueue acks;
+    private final PublishPacer.Publisher pacing;
     private final Admission admission;
     private final PublishEntry entry;
     private final @Nullable PublishThrottle throttle;
@@ -91,6 +93,11 @@ public final class PublishFlow implements AckQueue.Sink {
         this.acks =
                 new AckQueue(
                         connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
+        this.pacing =
+                connection
+                        .deliveryLoop()
+                        .pacer(broker.sessions().consumerLag())
+                        .publisher(connection.gate());
         PublishRate rate = broker.limits().publishRate();
         this.throttle =
                 rate.isLimited() && entry.requires(PublishCheck.RATE)
@@ -137,6 +144,7 @@ public final class PublishFlow implements AckQueue.Sink {
             case DurableLink durable -> {
                 quota.take();
                 countFanOut(packet, route);
+                pace(packet);
                 durable.fromClient(packet);
             }
             case TransientLink transientLink -> {
@@ -168,6 +176,7 @@ public final class PublishFlow implements AckQueue.Sink {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
             countFanOut(packet, route);
+            pace(packet);
             acks.await(ack);
         }
     }
@@ -178,6 +187,21 @@ public final class PublishFlow implements AckQueue.Sink {
         int copies = bytes < LARGE_MESSAGE_BYTES ? 0 : match(route).deliveryLoops().length;
         if (copies > 2) {
             quota.fansOut(packet.packetId(), bytes * copies);
+        }
+    }
+
+    private void pace(Publish packet) {
+        if (pacing.published(packet.packetId())) {
+            connection.count(NetCount.PUBLISHERS_PAUSED);
+        }
+    }
+
+    /** Packets of a persistent session, which acknowledges QoS 2 messages itself. */
+    public void fromSession(List<Packet> packets) {
+        for (Packet packet : packets) {
+            if (packet instanceof Pubrec pubrec) {
+                pacing.acknowledged(pubrec.packetId());
+            }
         }
     }
 
@@ -261,6 +285,7 @@ public final class PublishFlow implements AckQueue.Sink {
     /** The message is stored and handed over wherever it must be, or will not be. */
     @Override
     public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
+        pacing.acknowledged(packetId);
         if (connection.isClosed()) {
             return;
         }

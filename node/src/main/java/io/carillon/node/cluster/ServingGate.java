@@ -6,6 +6,7 @@ import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.session.ClusterSessions;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +113,11 @@ final class ServingGate implements SessionOwner {
     @Override
     public boolean leadersChange() {
         return sessions.leadersChange();
+    }
+
+    @Override
+    public ConsumerLag consumerLag() {
+        return sessions.consumerLag();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,11 @@ public final class ClusterSessions implements SessionOwner {
 
     @Override
     @AnyThread
+    public ConsumerLag consumerLag() {
+        return shards.consumerLag();
+    }
+
+    @Override
     public boolean congested() {
         return shards.congested() || loop.pending() > TASKS_MAX;
     }

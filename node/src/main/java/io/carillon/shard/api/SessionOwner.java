@@ -42,6 +42,8 @@ public interface SessionOwner {
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();
 
+    ConsumerLag consumerLag();
+
     /** True while a backlog builds up: publishers whose acknowledgements are slow should pause. */
     default boolean lagging() {
         return false;

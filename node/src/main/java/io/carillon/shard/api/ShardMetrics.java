@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** The counters of a node's shards. Any thread may read. */
 public final class ShardMetrics {
     public final QueueCounters queues = new QueueCounters();
+    public final ConsumerLag consumerLag = new ConsumerLag();
     public final LongAdder queued = new LongAdder();
     public final LongAdder queueFull = new LongAdder();
     public final LongAdder droppedExpired = new LongAdder();

@@ -91,7 +91,7 @@ public final class SendScheduler {
                 if (shard.queues().isMemoryFull()) {
                     forgetReadAhead();
                 }
-                tendWindow(session, effects);
+                tendWindow(session, effects, nowMillis);
                 settle(client, session);
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
@@ -106,11 +106,15 @@ public final class SendScheduler {
         }
     }
 
-    private void tendWindow(DurableSession session, ClientEffects effects) {
+    private void tendWindow(DurableSession session, ClientEffects effects, long nowMillis) {
         OutboxSender sender = session.outbox().sender();
         GrowingWindow window = sender == null ? null : sender.growing();
         if (window != null && shard.journal().takesMore()) {
             window.storeIfNeeded(sentMax -> storeSentMax(session, sentMax, effects));
+            long roundTripMillis = window.sampleLag(nowMillis);
+            if (roundTripMillis > 0) {
+                shard.metrics().consumerLag.fromShard(roundTripMillis);
+            }
         }
     }
 
