@@ -37,6 +37,18 @@ groups:
           description: "At the growth rate of the last six hours, {{ $labels.node }} will start rejecting messages within a day."
           runbook: "Check what is growing: carillon_queue_bytes, carillon_retained_bytes, or other files on that disk."
 
+      - alert: CarillonQueueBudgetRunsOut
+        expr: min by (job, client) (carillon_queue_budget_left_seconds) < 43200
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The queue of {{ $labels.client }} is running out of disk budget"
+          description: "In {{ $value | humanizeDuration }}, {{ $labels.client }} loses its oldest messages or, if it is protected, rejects publishes."
+          runbook: >-
+            Bring the consumer back, or remove an abandoned session with `carillonctl session delete`. To gain time,
+            enlarge the volumes or raise storage.queueBudget.
+
       - alert: CarillonDiskSlow
         expr: histogram_quantile(0.99, sum by (job, node, le) (rate(carillon_log_sync_seconds_bucket[10m]))) > 0.25
         for: 10m

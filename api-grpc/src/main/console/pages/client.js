@@ -159,9 +159,12 @@ function details(
     Disconnected: ago(session?.awaySince),
     'Last will': will && html`${name(will.topic)}, ${bytes(will.payloadBytes)} at QoS ${will.qos}`,
   });
+  const gap = session?.gap;
   const bounds = facts({
     Queued: `${count(queue?.messages)} of ${count(limits.queueMessages)} messages`,
     'Queue size': `${bytes(queue?.bytes)} of ${bytes(limits.queueBytes)}`,
+    'Beyond that': session?.mayBorrow ? 'borrows from the disk budget' : undefined,
+    Gap: gap && html`${count(gap.messages)} messages dropped, from ${ago(gap.firstTime)} to ${ago(gap.lastTime)}`,
     'In flight': count(queue?.inFlight),
     'Receive Maximum': connection && count(connection.receiveMaximum),
     Subscriptions: `${count(subscriptionCount)} of ${count(limits.subscriptions)}`,

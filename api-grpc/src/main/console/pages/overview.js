@@ -133,8 +133,8 @@ function upgrade(view, { featureLevel, maxFeatureLevel, nodes }) {
   const question = `Raise the feature level to ${maxFeatureLevel}? You cannot roll back to the previous release afterwards.`;
   const finalize = () =>
     ask('Finalize', question, [], async () => {
-      await call('ClusterService/FinalizeUpgrade');
-      return 'Upgrade finalized.';
+      const { changes } = await call('ClusterService/FinalizeUpgrade');
+      return ['Upgrade finalized.', ...changes].join(' ');
     });
   return html`<p class="notice warn">
     The upgrade is not finalized: features above level ${featureLevel} are disabled.

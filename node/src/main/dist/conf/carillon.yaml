@@ -257,7 +257,7 @@ mqtt:
     # How long a slow consumer's buffer may stay full before it is disconnected
     #slowReaderTimeout: 30s
   queue:
-    # Maximum messages in a client's queue; offline queues are stored on disk
+    # Maximum messages in a client's queue. Unless a limit or the policy is set, a persistent session borrows more from storage.queueBudget
     #maxMessages: 100000
     # Maximum bytes in a client's queue
     #maxBytes: 64MiB
@@ -318,8 +318,10 @@ storage:
   #blockCache: 64MiB
   # Off-heap memory for writes not yet flushed to table files; the default is lower on small machines
   #writeBuffers: 64MiB
-  # Minimum free disk space; below it, messages that must be stored are rejected
+  # Minimum free disk space; below it, messages that must be stored are rejected. The default is at most 1/16 of the volume
   #diskFreeMin: 256MiB
+  # Disk space that queues without a configured limit may borrow together; auto is about half of the volume. In a cluster, the smallest replica decides
+  #queueBudget: auto
   # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
   #backupDir: /var/backups/carillon
   # Start despite a corrupt write-ahead log, discarding everything after the corruption; set it for one start only
@@ -407,6 +409,8 @@ classes:
       #maxMessages: 10000000
       # Replaces mqtt.queue.maxBytes
       #maxBytes: 4GiB
+    # slow protects persistent queues: they never drop, and publishers are slowed down and finally rejected. The default is drop
+    #whenFull: slow
 
 # Server-side subscriptions for every connecting client. Set the same on all nodes.
 autoSubscribe:

@@ -91,6 +91,24 @@ rows:
         help: Running compactions.
         query: carillon_store_compactions{$on}
         legend: "{{node}}"
+  - title: Disk budget
+    panels:
+      - timeseries: Budget and use
+        help: What queues may borrow beyond their guaranteed shares, and what they have borrowed.
+        unit: bytes
+        queries:
+          "{{node}} budget": carillon_disk_budget_bytes{$on}
+          "{{node}} used": carillon_disk_budget_used_bytes{$on}
+      - timeseries: Borrowers
+        help: The largest of the queues that are cut back first.
+        unit: bytes
+        queries:
+          "{{client}}": topk(10, carillon_queue_borrowed_bytes{$on})
+      - timeseries: Time left
+        help: Time until a queue is cut back, or rejects publishes if it is protected.
+        unit: s
+        queries:
+          "{{client}}": bottomk(10, carillon_queue_budget_left_seconds{$on})
   - title: Sinks
     panels:
       - timeseries: Forwarded

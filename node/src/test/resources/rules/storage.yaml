@@ -37,6 +37,22 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonDiskFull", alertstate="firing", node="a", severity="critical"}', value: 1}
 
+  - name: a queue that will use up the disk budget
+    interval: 1m
+    input_series:
+      - series: carillon_queue_budget_left_seconds{node="a", client="laptop"}
+        values: 43800-60x30
+      - series: carillon_queue_budget_left_seconds{node="a", client="backend"}
+        values: 31536000x30
+    promql_expr_test:
+      - eval_time: 10m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 20m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonQueueBudgetRunsOut", alertstate="firing", client="laptop", severity="warning"}', value: 1}
+
   - name: a disk that is slow, and a store that does not keep up
     interval: 1m
     input_series:

@@ -6,12 +6,18 @@ import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.FinalizeUpgradeResponse;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.ReplicatedMetadata;
+import java.util.List;
 
 /** Raises the feature level at an operator's request. Blocks. */
 public record UpgradeFinalizer(ReplicatedMetadata metadata) {
+    private static final String BORROWING =
+            "At level 3, persistent queues without a configured limit or policy borrow from the disk budget (storage.queueBudget, by default half of the volume) and lose their oldest messages only when it runs out. Set mqtt.queue.maxMessages to keep fixed limits.";
+
     public FinalizeUpgradeResponse run(FinalizeUpgradeRequest request) throws Refused {
+        int previous = metadata.features().current();
         return FinalizeUpgradeResponse.newBuilder()
-                .setPreviousFeatureLevel(metadata.features().current())
+                .setPreviousFeatureLevel(previous)
+                .addAllChanges(previous < FeatureLevel.V3 ? List.of(BORROWING) : List.of())
                 .addAllMissingNodes(
                         MetadataCalls.await(metadata.finalizeUpgrade(request.getDryRun())))
                 .setFeatureLevel(FeatureLevel.LATEST)

@@ -275,6 +275,14 @@ public enum Metric {
             "store.writes.stopped",
             "1 while writes are stalled until compaction catches up"),
     DISK_FREE_BYTES(GAUGE, "disk.free.bytes", "Free space on the store's disk"),
+    DISK_BUDGET_BYTES(
+            GAUGE,
+            "disk.budget.bytes",
+            "What queues with a replica on this node may borrow; above storage.queueBudget if messages are shared or compressed"),
+    DISK_BUDGET_USED_BYTES(
+            GAUGE,
+            "disk.budget.used.bytes",
+            "What queues with a replica on this node hold beyond their guaranteed shares"),
     DISK_FREE_MIN_BYTES(
             GAUGE,
             "disk.free.min.bytes",

@@ -231,6 +231,8 @@ public final class Broker implements AutoCloseable {
                     .show(List.of(SinkMetrics.table(sinks::statuses)))
                     .show(
                             List.of(
+                                    StoreMetrics.borrowers(
+                                            core.shards().diskSpace().budget()::borrowers),
                                     WorkQueueMetrics.table(
                                             () -> Map.copyOf(core.shardMetrics().workQueues))))
                     .show(deployment.tables());

@@ -187,12 +187,7 @@ record Core(
             stored = Durability.brief(config.get(StorageKeys.FSYNC)) + "; " + before;
             parts.add(
                     "disk guard",
-                    DiskGuard.start(
-                            config.dataDir(),
-                            config.get(StorageKeys.DISK_FREE_MIN),
-                            shards,
-                            readiness,
-                            ioLoops.group()));
+                    DiskGuard.start(config, disk::diskBytes, shards, readiness, ioLoops.group()));
         }
         return new Core(
                 store,

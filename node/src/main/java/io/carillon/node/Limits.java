@@ -12,6 +12,7 @@ import io.carillon.config.node.Fsync;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.config.sink.WhenFull;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -191,12 +192,21 @@ final class Limits {
                 });
     }
 
+    private static QueueLimits.Overflow overflow(
+            CarillonConfig config, boolean hasClassLimit, boolean slow) {
+        boolean drops = !slow && config.isGiven(MqttKeys.QUEUE_POLICY);
+        boolean limited =
+                hasClassLimit
+                        || config.isGiven(MqttKeys.QUEUE_MAX_MESSAGES)
+                        || config.isGiven(MqttKeys.QUEUE_MAX_BYTES);
+        return new QueueLimits.Overflow(drops, !drops && !limited, slow);
+    }
+
     private static QueueLimits queue(CarillonConfig config) {
         boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
         int window = config.get(MqttKeys.MAX_INFLIGHT);
         int fastWindow = Math.max(window, config.get(MqttKeys.MAX_INFLIGHT_FAST));
-        QueueLimits.Overflow overflow =
-                new QueueLimits.Overflow(config.isGiven(MqttKeys.QUEUE_POLICY), false, false);
+
         List<QueueLimits.ClientClass> classes = new ArrayList<>();
         for (ClientClassConfig each : config.classes()) {
             QueueLimits limits =
@@ -208,7 +218,13 @@ final class Limits {
                             each.inflightMax().orElse(fastWindow));
             classes.add(
                     new QueueLimits.ClientClass(
-                            each.users(), each.groups(), limits.with(overflow)));
+                            each.users(),
+                            each.groups(),
+                            limits.with(
+                                    overflow(
+                                            config,
+                                            each.hasQueueLimit(),
+                                            each.whenFull() == WhenFull.SLOW))));
         }
         return new QueueLimits(
                 config.get(MqttKeys.QUEUE_MAX_MESSAGES),
@@ -217,6 +233,6 @@ final class Limits {
                 window,
                 fastWindow,
                 classes,
-                overflow);
+                overflow(config, false, false));
     }
 }

@@ -36,6 +36,7 @@ public sealed interface PublishOutcome {
 
     /** Why a message is rejected. */
     enum Reason {
+        /** A sink or a protected queue. */
         SINK_FULL,
         WORK_QUEUE_FULL,
         /** The limit on delayed messages. */

@@ -15,6 +15,9 @@ public enum QueueExit {
     /** A newer message needed its space. */
     QUEUE_FULL("dropped-queue-full"),
 
+    /** Its queue was cut back because the disk budget ran out. */
+    DISK_BUDGET("dropped-disk-budget"),
+
     /** The client may not read it, and it could not be withheld any longer. */
     NOT_AUTHORIZED("dropped-not-authorized"),
 

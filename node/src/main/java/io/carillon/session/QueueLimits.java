@@ -88,6 +88,10 @@ public record QueueLimits(
                 other);
     }
 
+    public boolean hasProtectedClass() {
+        return classes.stream().anyMatch(each -> each.limits().overflow().slow());
+    }
+
     /** The limits that apply to a client. */
     public QueueLimits of(Principal client) {
         for (ClientClass each : classes) {

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.EvictedRow;
+import io.carillon.record.QueueGap;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
@@ -201,7 +202,15 @@ public final class LeaderAdmin {
         SessionRow row = withWill(client.row());
         if (session == null) {
             return new SessionInfo(
-                    shard.number(), clientId, row, client.isConnected(), null, List.of(), 0);
+                    shard.number(),
+                    clientId,
+                    row,
+                    client.isConnected(),
+                    null,
+                    List.of(),
+                    0,
+                    false,
+                    QueueGap.NONE);
         }
         return new SessionInfo(
                 shard.number(),
@@ -213,7 +222,9 @@ public final class LeaderAdmin {
                         .filter(subscriptions)
                         .limit(SUBSCRIPTIONS_MAX)
                         .toList(),
-                session.subscriptions().size());
+                session.subscriptions().size(),
+                shard.loans().mayBorrow(client.requireSubscriber()),
+                shard.loans().gap(session.row().session()));
     }
 
     private @Nullable SessionRow withWill(@Nullable SessionRow row) {
@@ -245,7 +256,9 @@ public final class LeaderAdmin {
                 queueing.obstacle(),
                 shard.settings().qos0WhileOffline(),
                 client.decisions(),
-                sink == null ? null : sink.session);
+                sink == null ? null : sink.session,
+                shard.loans().mayBorrow(client.requireSubscriber()),
+                shard.loans().gap(session.row().session()));
     }
 
     /** Null if the client has no durable session. */

@@ -243,21 +243,23 @@ final class LeaderImports {
 
     /** False if the queue has no room for all: no policy drops a part of an import. */
     private boolean enqueue(Client client, DurableSession session, List<Publish> messages) {
-        ClientEffects effects = new ClientEffects(shard, client);
         Outbox outbox = session.outbox();
         for (Publish publish : messages) {
             Message message = publish.message();
             shard.queues().begin(message, false, false);
             Queued queued =
-                    outbox.isFullFor(message.bytes())
+                    !shard.loans()
+                                    .reserve(
+                                            client.requireSubscriber(),
+                                            message.bytes(),
+                                            shard.clock())
                             ? null
-                            : outbox.offer(
+                            : outbox.append(
                                     message,
                                     publish.qos(),
                                     publish.retain(),
                                     publish.subscriptionIdentifiers(),
-                                    null,
-                                    effects);
+                                    null);
             if (queued == null) {
                 return false;
             }

@@ -212,7 +212,7 @@ final class LeaderSinks {
     /** Messages have left a sink's queue: resumes what waited for capacity. */
     static void drained(Client client) {
         if (!client.requireSubscriber().session().outbox().isCrowded()) {
-            Objects.requireNonNull(client.sink()).release();
+            client.requireSubscriber().brake().release();
         }
         if (client.feed != null) {
             client.feed.resume();

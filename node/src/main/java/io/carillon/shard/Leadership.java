@@ -21,6 +21,7 @@ import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
+import io.carillon.shard.queue.BudgetMonitor;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.QueueSampler;
 import io.carillon.shard.queue.QueueWriter;
@@ -64,6 +65,7 @@ final class Leadership {
     private final SendScheduler scheduler;
     private final QueueSampler queueRounds;
     private final PublishIntake intake;
+    private final BudgetMonitor budget;
     private final ShardOutbox outbox;
     private final Presence presence;
     private final WorkQueues workQueues;
@@ -86,6 +88,7 @@ final class Leadership {
                         context, scheduler, sessions.evicted().loadedFanOut(), sessions.holding());
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
+        this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler);
         this.retaining = new RetainedStore(context, deduplication);
 
         this.delayed = new DelayedMessages(context, outbox, deduplication);
@@ -101,7 +104,7 @@ final class Leadership {
 
     /** Loads the next stored sessions; returns true if more are left. */
     boolean loadSlice() {
-        return presence.loadSlice() || loader.loadSlice();
+        return presence.loadSlice() || context.loans().loadSlice() || loader.loadSlice();
     }
 
     /** All sessions are loaded: asks the nodes to announce their connections. */
@@ -177,6 +180,7 @@ final class Leadership {
         }
         retaining.forget();
         queueRounds.forget();
+        budget.forget();
         outbox.forget();
         delayed.forget();
         sessions.holding().forget();
@@ -222,6 +226,7 @@ final class Leadership {
         context.schedule(TICK_MILLIS, this::tick);
         attachments.tick();
         queueRounds.tick();
+        budget.tick();
         if (journal.takesMore()) {
             sessions.tick();
             retaining.tick();

@@ -298,7 +298,8 @@ final class PublishIntake {
         /** A full queue records its own rejection, together with the other receivers' entries. */
         private boolean isUnstored(PublishOutcome outcome) {
             return outcome instanceof Rejected(Reason reason, _)
-                    ? reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL
+                    ? purpose instanceof Purpose.Member
+                            || (reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL)
                     : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
         }
 

@@ -15,6 +15,7 @@ import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.state.Loans;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
@@ -98,6 +99,7 @@ record ShardSite(
                 journal,
                 store,
                 new StoredQueues(number, store, journal, settings.memoryBytesMax(), metrics.queues),
+                new Loans(number, store, journal, settings, diskSpace.budget()),
                 new RetainedMessages(number, store, journal::flush, settings.memoryBytesMax()),
                 trie,
                 routeAnnouncer,

@@ -151,6 +151,7 @@ final class DefaultsTest {
             storage.blockCache 67108864
             storage.diskFreeMin 268435456
             storage.fsync Always[]
+            storage.queueBudget -1
             storage.salvage false
             storage.writeBuffers 67108864
             sys.interval 10000

@@ -16,6 +16,7 @@ import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
+import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
@@ -80,6 +81,7 @@ final class MetricsPage {
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.add(SinkMetrics.table(() -> Collections.singletonMap(ANY, null)));
+        tables.add(StoreMetrics.borrowers(() -> Collections.singletonMap(ANY, null)));
         tables.add(WorkQueueMetrics.table(() -> Collections.singletonMap(ANY, null)));
         return tables;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.budget.Volume;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import io.carillon.mqtt.packet.Puback;
@@ -89,6 +90,37 @@ class ReshardTest {
         assertDevicesReceive("all=queued", "all=half done", "all=pending", "all=after");
         node.advanceSeconds(5);
         node.assertEmptyStore();
+    }
+
+    @Test
+    void aLoanAndAGapFollowTheirSessionAndEndWithIt() throws IOException {
+        node = DiskBudgetTest.withDisk(TestNode.start(oldShards, DiskBudgetTest.SETTINGS));
+        TestClient.durable(node, "laptop").subscribe("a", QoS.AT_LEAST_ONCE).leave();
+        for (int i = 0; i < 100; i++) {
+            node.publish("a", "x".repeat(35), QoS.AT_LEAST_ONCE);
+        }
+        node.advanceSeconds(3);
+        reshard();
+        node.shards.diskSpace().budget().setVolume(new Volume(0, 1 << 20, 0));
+        node.advanceSeconds(3);
+
+        var state =
+                node.shards.admin(
+                        node.shards.number("laptop"),
+                        admin -> admin.state("laptop", TestNode.message("a", "")));
+        node.run();
+        assertEquals(90, state.join().gap().messages());
+        assertEquals(
+                3_000, state.join().gap().lastMillis() - state.join().gap().firstMillis(), 500);
+
+        TestClient.durable(node, "laptop").endSession();
+        node.advanceSeconds(10);
+        // The keys of loans and gaps.
+        assertEquals(
+                List.of(),
+                node.rows(Spaces.COUNTERS).stream()
+                        .filter(row -> row.matches("counters ....66(62|67).*"))
+                        .toList());
     }
 
     @Test

@@ -47,6 +47,9 @@ public final class PeerMessageType {
     /** The metadata store: calls, and lossy probes. */
     public static final byte METADATA = 14;
 
+    /** The size of the node's disk, and what its shards have borrowed; lossy. */
+    public static final byte BUDGET = 17;
+
     /** A request: which of the shards led there may have retained topics with these prefixes? */
     public static final byte RETAINED_PROBE = 20;
 

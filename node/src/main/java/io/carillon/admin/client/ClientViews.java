@@ -103,7 +103,13 @@ final class ClientViews {
         if (!row.live()) {
             session.setAwaySince(AdminViews.time(row.detachedAtMillis()));
         }
-        return session.build();
+        if (info.gap().messages() > 0) {
+            session.getGapBuilder()
+                    .setMessages(info.gap().messages())
+                    .setFirstTime(AdminViews.time(info.gap().firstMillis()))
+                    .setLastTime(AdminViews.time(info.gap().lastMillis()));
+        }
+        return session.setMayBorrow(info.borrows()).build();
     }
 
     private static Queue queue(QueueSize size) {

@@ -6,8 +6,10 @@ import static io.carillon.admin.explain.Steps.Check.IN_FLIGHT;
 import static io.carillon.admin.explain.Steps.Check.QUEUE;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.QueueGap;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.SinkSession;
+import java.time.Instant;
 
 /** The way of a message out of a session: through its queue and window to a client that reads. */
 final class QueueWalk {
@@ -33,6 +35,7 @@ final class QueueWalk {
             walk(sink);
             return;
         }
+        gap();
         boolean online = session.subscriber().online();
         boolean waits = qos.acknowledged() || !online && session.qos0Waits();
         if (waits && !isQueued()) {
@@ -98,7 +101,20 @@ final class QueueWalk {
             steps.passes(QUEUE, fill() + " are queued for " + client);
             return true;
         }
+        if (session.borrows()) {
+            steps.passes(
+                    QUEUE,
+                    fill() + " are queued for " + client + ", which borrows from the disk budget");
+            return true;
+        }
         String full = "the queue of " + client + " is full (" + fill() + ")";
+        if (session.limits().overflow().slow()) {
+            steps.stops(
+                    QUEUE,
+                    full + " and protected: publishes are rejected",
+                    "Make sure that the client consumes messages, or raise the limits of its class or storage.queueBudget");
+            return false;
+        }
         if (session.limits().dropOldest()) {
             steps.changes(
                     QUEUE, full + ": its oldest messages are dropped for new ones", RAISE_QUEUE);
@@ -108,10 +124,26 @@ final class QueueWalk {
         return false;
     }
 
+    private void gap() {
+        QueueGap gap = session.gap();
+        if (gap.messages() > 0) {
+            steps.changes(
+                    QUEUE,
+                    "%s has a gap: %,d of its oldest messages were dropped between %s and %s, when the disk budget ran out"
+                            .formatted(
+                                    client,
+                                    gap.messages(),
+                                    Instant.ofEpochMilli(gap.firstMillis()),
+                                    Instant.ofEpochMilli(gap.lastMillis())),
+                    "Add disk space, raise storage.queueBudget, or protect the queue with classes.NAME.whenFull: slow");
+        }
+    }
+
     private String fill() {
         return String.format(
-                "%,d of at most %,d messages, %,d of %,d bytes",
+                "%,d of %s %,d messages, %,d of %,d bytes",
                 session.queue().messages(),
+                session.borrows() ? "a guaranteed" : "at most",
                 session.limits().messagesMax(),
                 session.queue().bytes(),
                 session.limits().bytesMax());

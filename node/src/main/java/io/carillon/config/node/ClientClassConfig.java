@@ -7,6 +7,7 @@ import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.ValueType;
 import io.carillon.config.schema.Values;
+import io.carillon.config.sink.WhenFull;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +20,9 @@ public record ClientClassConfig(
         Set<String> groups,
         Optional<Integer> inflightMax,
         int queueMessagesMax,
-        long queueBytesMax) {
+        long queueBytesMax,
+        boolean hasQueueLimit,
+        WhenFull whenFull) {
     private static final KeyGroup KEYS = new KeyGroup();
     private static final ValueType<List<String>> NAMES =
             Types.list(Types.text(Pattern.compile(".+"), "a name"));
@@ -50,6 +53,13 @@ public record ClientClassConfig(
                     MqttKeys.QUEUE_MAX_BYTES.type(),
                     "4GiB",
                     "Replaces mqtt.queue.maxBytes");
+
+    private static final Key<WhenFull> WHEN_FULL =
+            KEYS.optional(
+                    "classes.*.whenFull",
+                    Types.choice(WhenFull.class),
+                    "slow",
+                    "slow protects persistent queues: they never drop, and publishers are slowed down and finally rejected. The default is drop");
 
     public static final Section SECTION =
             Section.of(
@@ -90,6 +100,8 @@ public record ClientClassConfig(
                 values.find(INFLIGHT, INFLIGHT.path(name)),
                 values.find(MESSAGES, MESSAGES.path(name))
                         .orElse(values.get(MqttKeys.QUEUE_MAX_MESSAGES)),
-                values.find(BYTES, BYTES.path(name)).orElse(values.get(MqttKeys.QUEUE_MAX_BYTES)));
+                values.find(BYTES, BYTES.path(name)).orElse(values.get(MqttKeys.QUEUE_MAX_BYTES)),
+                values.isGiven(MESSAGES.path(name)) || values.isGiven(BYTES.path(name)),
+                values.find(WHEN_FULL, WHEN_FULL.path(name)).orElse(WhenFull.DROP));
     }
 }

@@ -318,7 +318,7 @@ public final class MqttKeys {
                     "mqtt.queue.maxMessages",
                     Types.integer(1, 100_000_000),
                     "100000",
-                    "Maximum messages in a client's queue; offline queues are stored on disk");
+                    "Maximum messages in a client's queue. Unless a limit or the policy is set, a persistent session borrows more from storage.queueBudget");
 
     public static final Key<Long> QUEUE_MAX_BYTES =
             KEYS.clusterWide(

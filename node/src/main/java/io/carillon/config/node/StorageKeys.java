@@ -1,5 +1,6 @@
 package io.carillon.config.node;
 
+import io.carillon.budget.Volume;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Types;
@@ -37,7 +38,14 @@ public final class StorageKeys {
                     "storage.diskFreeMin",
                     Units.bytes("0", "1TiB"),
                     "256MiB",
-                    "Minimum free disk space; below it, messages that must be stored are rejected");
+                    "Minimum free disk space; below it, messages that must be stored are rejected. The default is at most 1/16 of the volume");
+
+    public static final Key<Long> QUEUE_BUDGET =
+            KEYS.of(
+                    "storage.queueBudget",
+                    Units.orWord("auto", Volume.AUTO, Units.bytes("0", "1024TiB")),
+                    "auto",
+                    "Disk space that queues without a configured limit may borrow together; auto is about half of the volume. In a cluster, the smallest replica decides");
 
     public static final Key<Path> BACKUP_DIR =
             KEYS.optional(

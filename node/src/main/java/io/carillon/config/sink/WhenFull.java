@@ -1,9 +1,9 @@
 package io.carillon.config.sink;
 
-/** What happens to publishers when a sink's queue is full. */
+/** What happens to publishers when the queue of a sink or a client class is full. */
 public enum WhenFull {
-    /** They are held back, and nothing is acknowledged that the sink did not get. */
+    /** They are held back, and nothing is acknowledged that the queue did not get. */
     SLOW,
-    /** They notice nothing; the sink misses the message, which is counted. */
+    /** They notice nothing; the queue misses the message, which is counted. */
     DROP
 }

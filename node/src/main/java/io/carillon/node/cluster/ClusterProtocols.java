@@ -38,6 +38,7 @@ import io.carillon.node.cluster.leaders.PacedTransfers;
 import io.carillon.node.cluster.leaders.ShardOpener;
 import io.carillon.node.cluster.lease.MissedMessages;
 import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.node.cluster.messaging.BudgetProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.FullDiskProtocol;
 import io.carillon.peers.route.Routes;
@@ -232,6 +233,7 @@ final class ClusterProtocols {
      * @param onExpelled told why, if this node can't be of the cluster any more
      */
     void start(Consumer<String> onExpelled) {
+        BudgetProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         FullDiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         dispatcher.open();
         MembersListener end =

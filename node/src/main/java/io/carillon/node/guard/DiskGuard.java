@@ -1,8 +1,12 @@
 package io.carillon.node.guard;
 
+import io.carillon.budget.Volume;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.node.StorageKeys;
 import io.carillon.metrics.Readiness;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.Shards;
+import io.carillon.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -10,6 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,23 +30,28 @@ public final class DiskGuard implements AutoCloseable {
     private final Path dataDir;
     private final FileStore disk;
     private final long freeBytesMin;
+    private final long budgetBytes;
+    private final LongSupplier storeBytes;
     private final Shards shards;
     private final Readiness readiness;
     private final ScheduledFuture<?> checks;
     private boolean low;
 
     private DiskGuard(
-            Path dataDir,
-            long freeBytesMin,
+            CarillonConfig config,
+            LongSupplier storeBytes,
             Shards shards,
             Readiness readiness,
             ScheduledExecutorService timer)
             throws IOException {
-        this.dataDir = dataDir.toAbsolutePath().normalize();
+        this.dataDir = config.dataDir().toAbsolutePath().normalize();
         this.disk = Files.getFileStore(dataDir);
-        this.freeBytesMin = freeBytesMin;
+        this.freeBytesMin = freeBytesMin(config);
+        this.budgetBytes = config.get(StorageKeys.QUEUE_BUDGET);
+        this.storeBytes = storeBytes;
         this.shards = shards;
         this.readiness = readiness;
+        measureBudget(disk.getUsableSpace()); // before the first message arrives
         this.checks =
                 timer.scheduleAtFixedRate(this::check, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -54,16 +64,43 @@ public final class DiskGuard implements AutoCloseable {
      * @throws StartException if the disk of the directory can't be asked
      */
     public static DiskGuard start(
-            Path dataDir,
-            long freeBytesMin,
+            CarillonConfig config,
+            LongSupplier storeBytes,
             Shards shards,
             Readiness readiness,
             ScheduledExecutorService timer)
             throws StartException {
         try {
-            return new DiskGuard(dataDir, freeBytesMin, shards, readiness, timer);
+            return new DiskGuard(config, storeBytes, shards, readiness, timer);
         } catch (IOException e) {
-            throw new StartException("cannot read the free space of " + dataDir + ": " + e);
+            throw new StartException(
+                    "cannot read the free space of " + config.dataDir() + ": " + e);
+        }
+    }
+
+    /** The effective {@code storage.diskFreeMin}, whose default shrinks on a small volume. */
+    public static long freeBytesMin(CarillonConfig config) {
+        long bytes = config.get(StorageKeys.DISK_FREE_MIN);
+        long total = config.dataDir().toFile().getTotalSpace();
+        return config.isGiven(StorageKeys.DISK_FREE_MIN) || total == 0
+                ? bytes
+                : Math.min(bytes, total / 16);
+    }
+
+    private void measureBudget(long free) {
+        try {
+            shards.diskSpace()
+                    .budget()
+                    .setVolume(
+                            Volume.of(
+                                    budgetBytes,
+                                    disk.getTotalSpace(),
+                                    free - freeBytesMin,
+                                    storeBytes.getAsLong()));
+        } catch (IOException | StorageException e) {
+            LOG.warn(
+                    "cannot measure the store, so the disk budget stays as it is: {}",
+                    e.toString());
         }
     }
 
@@ -75,6 +112,7 @@ public final class DiskGuard implements AutoCloseable {
             LOG.warn("the free space of the disk is unknown: {}", e.toString());
             return;
         }
+        measureBudget(free);
         boolean nowLow = free < freeBytesMin;
         boolean changed = nowLow != low;
         low = nowLow;

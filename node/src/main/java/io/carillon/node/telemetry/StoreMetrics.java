@@ -1,14 +1,18 @@
 package io.carillon.node.telemetry;
 
+import io.carillon.budget.DiskBudget;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.node.StorageKeys;
 import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
+import io.carillon.metrics.Table;
+import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
 import io.carillon.storage.rocks.RocksFigure;
 import io.carillon.storage.rocks.RocksStore;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Binds the metrics of the store and its disk. */
 public final class StoreMetrics {
@@ -24,11 +28,27 @@ public final class StoreMetrics {
 
     private StoreMetrics() {}
 
+    /** The borrowers that each shard would cut back first. */
+    public static Table borrowers(Supplier<Map<String, DiskBudget.Borrower>> borrowers) {
+        return new MeterTable<>("client", borrowers)
+                .with(
+                        Metric.Kind.GAUGE,
+                        "queue.borrowed.bytes",
+                        "What a queue holds beyond its guaranteed share; for the 8 longest idle borrowers of each shard",
+                        DiskBudget.Borrower::bytes)
+                .with(
+                        Metric.Kind.GAUGE,
+                        "queue.budget.left.seconds",
+                        "Time until that queue is cut back, or rejects publishes if it is protected; at most a year",
+                        DiskBudget.Borrower::secondsLeft);
+    }
+
     public static void count(
             BrokerMetrics.Builder metrics, RocksStore store, Shards shards, CarillonConfig config) {
         ROCKS.forEach((metric, figure) -> metrics.read(metric, () -> store.read(figure)));
+        DiskBudget budget = shards.diskSpace().budget();
         Path disk = config.dataDir();
-        long freeMin = config.get(StorageKeys.DISK_FREE_MIN);
+        long freeMin = DiskGuard.freeBytesMin(config);
         metrics.read(
                         Metric.STORE_WRITES_SLOWED,
                         () -> store.read(RocksFigure.DELAYED_WRITE_RATE) > 0 ? 1 : 0)
@@ -36,6 +56,8 @@ public final class StoreMetrics {
                 .read(Metric.STORE_BYTES, store::diskBytes)
                 .read(Metric.DISK_FREE_BYTES, () -> disk.toFile().getUsableSpace())
                 .read(Metric.DISK_FREE_MIN_BYTES, () -> freeMin)
+                .read(Metric.DISK_BUDGET_BYTES, budget::limitBytes)
+                .read(Metric.DISK_BUDGET_USED_BYTES, budget::borrowedBytes)
                 .read(Metric.DISK_FULL, () -> shards.fullDisk() == null ? 0 : 1);
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.budget.DiskBudget;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import java.util.BitSet;
@@ -11,11 +12,16 @@ import org.jspecify.annotations.Nullable;
  * nearly full. Whatever makes them smaller goes on. Any thread.
  */
 public final class DiskSpace {
+    private final DiskBudget budget = new DiskBudget();
     private volatile boolean hasRoom = true;
     private volatile FullElsewhere fullElsewhere = new FullElsewhere(new BitSet(), "");
 
     /** Shards that may not grow, and the nodes whose disks are the reason. */
     private record FullElsewhere(BitSet shards, String nodes) {}
+
+    public DiskBudget budget() {
+        return budget;
+    }
 
     /** Says whether this node's disk has room. */
     public void allowGrowth(boolean allowed) {

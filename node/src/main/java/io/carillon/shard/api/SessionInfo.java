@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.QueueGap;
 import io.carillon.record.SessionRow;
 import io.carillon.session.QueueSize;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param queue of a durable session; else null
  * @param subscriptions of a durable session, those that were asked for
  * @param subscriptionCount how many it has
+ * @param borrows whether its queue may exceed its limits, on the disk budget
  */
 public record SessionInfo(
         int shard,
@@ -23,4 +25,6 @@ public record SessionInfo(
         boolean connected,
         @Nullable QueueSize queue,
         List<Subscription> subscriptions,
-        int subscriptionCount) {}
+        int subscriptionCount,
+        boolean borrows,
+        QueueGap gap) {}

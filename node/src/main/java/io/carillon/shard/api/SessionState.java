@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.QueueGap;
 import io.carillon.session.DropRecord;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param qos0Waits whether QoS 0 messages wait for a client that is away
  * @param decisions the last ones against it, newest first
  * @param sink null unless the session is a sink's queue
+ * @param borrows whether the queue may exceed its limits, on the disk budget
  */
 public record SessionState(
         Subscriber subscriber,
@@ -32,4 +34,36 @@ public record SessionState(
         @Nullable String obstacle,
         boolean qos0Waits,
         List<DropRecord> decisions,
-        @Nullable SinkSession sink) {}
+        @Nullable SinkSession sink,
+        boolean borrows,
+        QueueGap gap) {
+    /** For a queue in memory. */
+    public SessionState(
+            Subscriber subscriber,
+            List<Subscription> subscriptions,
+            QueueLimits limits,
+            QueueSize queue,
+            boolean full,
+            boolean windowFull,
+            boolean congested,
+            @Nullable String obstacle,
+            boolean qos0Waits,
+            List<DropRecord> decisions,
+            @Nullable SinkSession sink) {
+        this(
+                subscriber,
+                subscriptions,
+                limits.with(
+                        new QueueLimits.Overflow(limits.overflow().dropConfigured(), false, false)),
+                queue,
+                full,
+                windowFull,
+                congested,
+                obstacle,
+                qos0Waits,
+                decisions,
+                sink,
+                false,
+                QueueGap.NONE);
+    }
+}

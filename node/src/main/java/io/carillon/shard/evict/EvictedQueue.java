@@ -8,7 +8,6 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.state.Client;
-import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
@@ -23,7 +22,7 @@ final class EvictedQueue {
     private final ShardContext shard;
     private final EvictedStore store;
     private final Client client;
-    private final DurableSubscriber subscriber;
+    final DurableSubscriber subscriber;
     private EvictedRow row;
 
     EvictedQueue(ShardContext shard, EvictedStore store, EvictedRow row) {
@@ -62,13 +61,18 @@ final class EvictedQueue {
         } else {
             shard.metrics().droppedOffline.increment();
         }
+        saveRow(broadcast.number() + 1);
+    }
+
+    /** Stores the size of the queue, in the record that changes it. */
+    void saveRow(long nextBroadcast) {
         QueueSize size = session.outbox().size();
         EvictedRow before = row;
         row =
                 new EvictedRow(
                         row.session(),
                         row.answered(),
-                        broadcast.number() + 1,
+                        nextBroadcast,
                         size.messages(),
                         size.bytes());
         store.gather(before, row);
@@ -76,14 +80,12 @@ final class EvictedQueue {
 
     private void offer(BroadcastRow broadcast, Target target, QoS qos) {
         Queued queued =
-                session.outbox()
-                        .offer(
-                                broadcast.message(),
-                                qos,
-                                broadcast.retain() && target.retainAsPublished(),
-                                target.identifiers(),
-                                null,
-                                new ClientEffects(shard, client));
+                subscriber.offer(
+                        shard,
+                        broadcast.message(),
+                        qos,
+                        broadcast.retain() && target.retainAsPublished(),
+                        target);
         if (queued == null) {
             shard.metrics().queueFull.increment();
             shard.decided(client, broadcast.message().topic(), qos, DropRecord.Reason.QUEUE_FULL);

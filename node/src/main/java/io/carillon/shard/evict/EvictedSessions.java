@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class EvictedSessions {
     private static final int LOADS_MAX = 64;
 
     private static final int FILTERS_CACHED = 256;
+    private static final int SCAN_ROWS = 512;
 
     private final ShardContext shard;
     private final Host host;
@@ -49,6 +51,9 @@ public final class EvictedSessions {
 
     private boolean used;
 
+    /** The last client ID that was checked for a protected class; null when none is left. */
+    private @Nullable String scannedTo;
+
     /** Keeps the sessions that are in the heap. */
     public interface Host {
         /** Hosts a session that was read from the store, with its subscriptions. */
@@ -64,6 +69,7 @@ public final class EvictedSessions {
     public EvictedSessions(ShardContext shard, Host host) {
         this.shard = shard;
         this.host = host;
+        this.scannedTo = shard.settings().queue().hasProtectedClass() ? "" : null;
         this.store = new EvictedStore(shard);
         this.summary = new SummaryPages(shard, store);
         this.broadcasts = new Broadcasts(shard, store, EvictedKeys.BROADCAST);
@@ -124,6 +130,7 @@ public final class EvictedSessions {
         fanOut.wake();
         loadedFanOut.wake();
         evictor.run();
+        loadProtected();
     }
 
     /**
@@ -164,6 +171,39 @@ public final class EvictedSessions {
         client.answered = row.answered();
         shard.metrics().sessionLoads.increment();
         return client;
+    }
+
+    /** Lets a task remove messages of a session without loading it, if it is evicted. */
+    public void shrinkQueue(String clientId, Consumer<DurableSubscriber> task) {
+        EvictedRow row = store.get(clientId);
+        if (row != null) {
+            EvictedQueue queue = new EvictedQueue(shard, store, row);
+            try {
+                task.accept(queue.subscriber);
+                queue.saveRow(row.nextBroadcast());
+            } finally {
+                queue.close();
+                shard.journal().flush();
+            }
+        }
+    }
+
+    /**
+     * Loads sessions that were evicted before their class was protected: a broadcast to them could
+     * not be rejected.
+     */
+    private void loadProtected() {
+        if (scannedTo != null) {
+            List<EvictedRow> rows = store.sessions(scannedTo, SCAN_ROWS);
+            for (EvictedRow row : rows) {
+                if (shard.settings().queue().of(row.session().principal()).overflow().slow()
+                        && shard.metrics().sessionBytes.get()
+                                < shard.settings().sessions().bytesMax()) {
+                    load(row.session().clientId());
+                }
+            }
+            scannedTo = rows.isEmpty() ? null : rows.getLast().session().clientId();
+        }
     }
 
     private void evict(List<Client> clients) {
@@ -265,6 +305,8 @@ public final class EvictedSessions {
                 false,
                 new QueueSize(row.messages() + due.size(), row.bytes() + bytes, 0),
                 all.stream().filter(selected).toList(),
-                all.size());
+                all.size(),
+                shard.loans().mayBorrow(queue.subscriber),
+                shard.loans().gap(row.session().session()));
     }
 }

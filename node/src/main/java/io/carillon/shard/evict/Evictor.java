@@ -78,6 +78,7 @@ public final class Evictor {
             DurableSession session = client.requireSubscriber().session();
             List<Fingerprint> filters =
                     shard.settings().sessions().isEvictable(session.row())
+                                    && !client.requireSubscriber().isProtected()
                             ? SummaryPage.fingerprints(session.subscriptions().values())
                             : null;
             if (filters != null && RouteSummary.admit(filters, shapes)) {

@@ -80,6 +80,7 @@ public final class LoadedFanOut implements NamedTask {
         }
         if (areMany(targets.size())) {
             broadcasts.requireRoom();
+            catchUp(protectedAmong(targets));
             return true;
         }
         if (!broadcasts.pending().isEmpty()) {
@@ -88,6 +89,26 @@ public final class LoadedFanOut implements NamedTask {
             catchUp(clients);
         }
         return false;
+    }
+
+    /**
+     * Protected queues have already taken or rejected the newest broadcast. Their stored progress
+     * says so, whatever classes the next leader has.
+     */
+    public void skipProtected(Targets targets) {
+        for (Client client : protectedAmong(targets)) {
+            advance(client.requireSubscriber(), store.totals().nextBroadcast());
+        }
+    }
+
+    private List<Client> protectedAmong(Targets targets) {
+        List<Client> clients = new ArrayList<>();
+        if (shard.settings().queue().hasProtectedClass()) {
+            targets.forEach(target -> collect(target, clients));
+            clients.removeIf(
+                    client -> client.session == null || !client.requireSubscriber().isProtected());
+        }
+        return clients;
     }
 
     private boolean areMany(int receivers) {

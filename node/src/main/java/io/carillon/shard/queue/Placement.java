@@ -21,6 +21,7 @@ import io.carillon.shard.queue.PendingCommits.Placed;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.PublisherBrake;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.topic.Target;
@@ -58,8 +59,51 @@ final class Placement {
         return switch (queue.kind()) {
             case WORK_QUEUE -> true;
             case SINK -> queue.sink() != null;
-            case CLIENT, BRIDGE, DEAD_LETTERS, HANDOVER -> false;
+            case CLIENT -> queue.isProtected();
+            case BRIDGE, DEAD_LETTERS, HANDOVER -> false;
         };
+    }
+
+    /** Whether the receiver is a protected queue that has no room for the message. */
+    boolean rejects(Publication publication, Target target, DurableSubscriber queue) {
+        if (!queue.isProtected()
+                || !publication.qos().min(target.qos()).acknowledged()
+                || mayUseReserve(publication, queue)) {
+            return false;
+        }
+        Outbox outbox = queue.session().outbox();
+        PublisherBrake brake = queue.brake();
+        // An empty queue takes a message of any size, or it would reject that one forever.
+        brake.rejecting =
+                (brake.rejecting && shard.loans().isCrowded(queue))
+                        || (outbox.isFullFor(publication.message().bytes())
+                                && outbox.size().messages() > 0
+                                && !shard.loans().mayBorrow(queue));
+        if (brake.rejecting) {
+            shard.metrics().refused.increment();
+            drop(queue.client(), publication, publication.qos(), DropRecord.Reason.NOT_STORED);
+        }
+        return brake.rejecting;
+    }
+
+    /** The broker's own messages wait at the tail of a full queue, where they delay no others. */
+    private boolean mayUseReserve(Publication publication, DurableSubscriber queue) {
+        Outbox outbox = queue.session().outbox();
+        return publication.source() == Publication.Source.BROKER
+                && outbox.size().bytes()
+                                - outbox.limits().bytesMax()
+                                - (outbox.limits().overflow().borrows()
+                                        ? shard.diskSpace().budget().limitBytes()
+                                        : 0)
+                        < shard.settings().features().reserveBytes();
+    }
+
+    /** A client ID can be as long as a whole Reason String. */
+    static String isFull(DurableSubscriber queue) {
+        return (queue.clientId().length() > NAME_LENGTH_MAX
+                        ? "the queue of a client"
+                        : queue.describe())
+                + " is full";
     }
 
     Placing begin(Publication publication, int receivers, @Nullable Receipt receipt) {
@@ -82,6 +126,7 @@ final class Placement {
         private PublishOutcome outcome = STORED;
         private boolean broadcast;
         private boolean dropped;
+        private boolean slowed;
 
         /**
          * Null unless it is a broadcast to loaded sessions; else those that are receiving retained
@@ -151,14 +196,36 @@ final class Placement {
         }
 
         void add(Target target, DurableSubscriber subscriber) {
-            if (canReject(subscriber)) {
+            if (subscriber.isProtected()) {
+                addToProtected(target, subscriber);
+            } else if (canReject(subscriber)) {
                 addToInternal(subscriber);
             } else if (!place(publication, target, subscriber, placed)) {
                 droppedBy(subscriber);
             }
         }
 
-        void addToInternal(DurableSubscriber queue) {
+        private void addToProtected(Target target, DurableSubscriber queue) {
+            // The queue writer has already checked a shared member.
+            if (target.sharedFilter() == null && rejects(publication, target, queue)) {
+                rejectedBy(queue, Reason.SINK_FULL);
+            } else if (place(publication, target, queue, placed)
+                    && target.qos().acknowledged()
+                    && publication.source() != Publication.Source.BROKER
+                    && shard.loans().isCrowded(queue)) {
+                slowDown(queue);
+            }
+        }
+
+        /** Once per message, or the delays of several queues would add up. */
+        private void slowDown(DurableSubscriber queue) {
+            if (receipt != null && !slowed) {
+                slowed = true;
+                receipt = queue.brake().delay(shard, receipt);
+            }
+        }
+
+        private void addToInternal(DurableSubscriber queue) {
             SinkQueue sink = queue.sink();
             if (sink == null) {
                 addJob(queue);
@@ -175,7 +242,11 @@ final class Placement {
                             || !shard.settings().features().workQueues().isComplete();
             if (!isPlaced(
                     queue,
-                    JobWriter.offer(shard, queue, publication, declared && mayUseReserve(queue)))) {
+                    JobWriter.offer(
+                            shard,
+                            queue,
+                            publication,
+                            declared && mayUseReserve(publication, queue)))) {
                 if (declared) {
                     rejectedBy(queue, Reason.WORK_QUEUE_FULL);
                 } else {
@@ -186,34 +257,25 @@ final class Placement {
 
         private void addToSink(SinkQueue sink, DurableSubscriber queue) {
             boolean crowded = queue.session().outbox().isCrowded();
-            boolean reserve = mayUseReserve(queue) && SinkWriter.holdsBack(shard, sink);
-            sink.refusing &= crowded;
+            boolean reserve =
+                    mayUseReserve(publication, queue) && SinkWriter.holdsBack(shard, sink);
+            queue.brake().rejecting &= crowded;
             Queued queued =
-                    sink.refusing && !reserve
+                    queue.brake().rejecting && !reserve
                             ? null
                             : SinkWriter.offer(shard, queue.client(), publication, reserve);
             if (isPlaced(queue, queued)) {
                 seen(publication, queue.client());
-                if (crowded && !reserve && receipt != null && SinkWriter.holdsBack(shard, sink)) {
-                    receipt = SinkWriter.delayed(shard, sink, receipt);
+                if (crowded && !reserve && SinkWriter.holdsBack(shard, sink)) {
+                    slowDown(queue);
                 }
             } else if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
-                sink.refusing = true;
+                queue.brake().rejecting = true;
                 sink.refused++;
                 rejectedBy(queue, Reason.SINK_FULL);
             } else {
                 sink.dropped++;
             }
-        }
-
-        /**
-         * The broker's own messages wait at the tail of a full queue, where they delay no others.
-         */
-        private boolean mayUseReserve(DurableSubscriber queue) {
-            Outbox outbox = queue.session().outbox();
-            return publication.source() == Publication.Source.BROKER
-                    && outbox.size().bytes() - outbox.limits().bytesMax()
-                            < shard.settings().features().reserveBytes();
         }
 
         private boolean isPlaced(DurableSubscriber queue, @Nullable Queued queued) {
@@ -239,14 +301,6 @@ final class Placement {
             if (sequence != null) {
                 rejections.set(sequence, Rejections.of(queue), true);
             }
-        }
-
-        /** A client ID can be as long as a whole Reason String. */
-        private static String isFull(DurableSubscriber queue) {
-            return (queue.clientId().length() > NAME_LENGTH_MAX
-                            ? "the queue of a client"
-                            : queue.describe())
-                    + " is full";
         }
     }
 
@@ -295,8 +349,7 @@ final class Placement {
         Queued queued =
                 publication.source() == Publication.Source.HANDOVER
                         ? session.outbox().append(message, qos, retain, target.identifiers(), group)
-                        : session.outbox()
-                                .offer(message, qos, retain, target.identifiers(), group, effects);
+                        : subscriber.offer(shard, message, qos, retain, target);
         if (queued == null) {
             shard.metrics().queueFull.increment();
             drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);
@@ -305,6 +358,9 @@ final class Placement {
         }
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
+        if (group != null) {
+            subscriber.updateStalled(shard);
+        }
         seen(publication, client);
         return true;
     }

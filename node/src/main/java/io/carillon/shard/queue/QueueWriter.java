@@ -54,9 +54,15 @@ public final class QueueWriter {
             refuse(publication, targets, receipt);
             return;
         }
+        Target member = sharedMember(targets);
         if (publication.source() == Publication.Source.HANDOVER
-                && !acceptsHandover(sharedMember(targets), publication)) {
+                && !acceptsHandover(member, publication)) {
             done(receipt, SharedSettings.NO_ROOM);
+        } else if (member != null
+                && member.subscriber() instanceof DurableSubscriber queue
+                && placement.rejects(publication, member, queue)) {
+            // Recorded for the whole group, because a retry may choose another member.
+            done(receipt, PublishOutcome.Reason.SINK_FULL.because(Placement.isFull(queue)));
         } else if (evicted.areAmong(targets)) {
             Set<String> broadcast = evicted.loadSubscribers(publication);
             Match loaded = shard.trie().matchLoaded(publication.message().topic());
@@ -94,7 +100,7 @@ public final class QueueWriter {
                 if (target != null
                         && target.subscriber() instanceof DurableSubscriber subscriber
                         && !subscriber.session().ended()) {
-                    if (sliced && LoadedFanOut.serves(target)) {
+                    if (sliced && LoadedFanOut.serves(target) && !subscriber.isProtected()) {
                         placing.defer(subscriber.client());
                     } else {
                         placing.add(target, subscriber);
@@ -103,6 +109,9 @@ public final class QueueWriter {
             }
         }
         placing.broadcast(broadcast);
+        if (sliced) {
+            evicted.loadedFanOut().skipProtected(targets);
+        }
         if (sequence != null && placing.needsRecord()) {
             String via = sharedFilter(sharedMember(targets));
             shard.queues().add(deduplication.takes(sequence, via));
@@ -113,21 +122,22 @@ public final class QueueWriter {
         placing.finish();
     }
 
-    /**
-     * The shard has seen this publication: only sinks and work queues that rejected it get it now.
-     */
+    /** The shard has seen this publication: only the queues that rejected it get it now. */
     public void repeat(
             Publication publication,
             PublishSequence sequence,
             @Nullable String via,
             Targets targets,
             @Nullable Receipt receipt) {
-        List<DurableSubscriber> lacking = new ArrayList<>(0);
+        List<Target> lacking = new ArrayList<>(0);
         targets.forEach(
                 target -> {
                     if (target.subscriber() instanceof DurableSubscriber subscriber
+                            && target.sharedFilter() == null
                             && hasRefused(subscriber, sequence)) {
-                        lacking.add(subscriber);
+                        lacking.add(
+                                Objects.requireNonNullElse(
+                                        target.forPublisher(publication.publisherId()), target));
                     }
                 });
         PublishOutcome before =
@@ -146,9 +156,10 @@ public final class QueueWriter {
         shard.queues().begin(publication.message(), false, false);
         Placement.Placing placing = placement.begin(publication, lacking.size(), receipt);
         placing.include(before);
-        for (DurableSubscriber subscriber : lacking) {
+        for (Target target : lacking) {
+            DurableSubscriber subscriber = (DurableSubscriber) target.subscriber();
             rejections.set(sequence, Rejections.of(subscriber), false);
-            placing.addToInternal(subscriber);
+            placing.add(target, subscriber);
         }
         placing.finish();
     }

@@ -30,6 +30,7 @@ public final class Rejections {
 
     private static final String UNSTORED = "!unstored/";
     private static final String DROPPED = "!dropped/";
+    private static final String PROTECTED = "!protected/";
 
     private final ShardContext shard;
 
@@ -52,8 +53,11 @@ public final class Rejections {
         return via == null ? DROPPED : DROPPED + via;
     }
 
-    /** That sink or work queue was full. */
+    /** That sink, work queue or protected queue was full. */
     static String of(DurableSubscriber queue) {
+        if (queue.kind() == QueueKind.CLIENT) {
+            return PROTECTED + queue.clientId();
+        }
         SinkQueue sink = queue.sink();
         return sink == null
                 ? queue.clientId()

@@ -1,7 +1,5 @@
 package io.carillon.shard.queue;
 
-import static io.carillon.session.PublishOutcome.Stored.STORED;
-
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Principal;
@@ -9,16 +7,13 @@ import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Queues messages for sinks, and holds their publishers back when a target can't follow. */
+/** Queues messages for sinks. */
 final class SinkWriter {
-    /** Well below {@code mqtt.publishTimeout}, after which a publisher would send again. */
-    private static final long HOLD_MILLIS = 5_000;
 
     private SinkWriter() {}
 
@@ -58,19 +53,5 @@ final class SinkWriter {
      */
     static boolean holdsBack(ShardContext shard, SinkQueue sink) {
         return sink.session.holdsBack() && shard.settings().isExempt(sink.session.clientId());
-    }
-
-    /**
-     * A receipt that answers late: when the queue has room again, or after some seconds. Its
-     * publisher's window fills meanwhile, and its connection is not read.
-     */
-    static Receipt delayed(ShardContext shard, SinkQueue sink, Receipt receipt) {
-        return outcome -> {
-            if (outcome != STORED) {
-                receipt.done(outcome);
-            } else if (sink.hold(receipt)) {
-                shard.loop().schedule(HOLD_MILLIS, sink::release);
-            }
-        };
     }
 }

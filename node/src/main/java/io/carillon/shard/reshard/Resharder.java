@@ -7,6 +7,8 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
+import io.carillon.record.LoanRow;
+import io.carillon.record.QueueGap;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Heard;
@@ -14,12 +16,14 @@ import io.carillon.record.ShardRecord.RetainedChange;
 import io.carillon.record.ShardRecord.RetainedChanged;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.retain.RetainedMessages;
+import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -149,7 +153,7 @@ public final class Resharder {
                     throw new StorageException(
                             "unknown kind of row; restore with the release that made the backup, or a later one",
                             null);
-            case SUBSCRIPTION, CHUNK, QUEUE_STATE, ORIGIN, DERIVED -> {}
+            case SUBSCRIPTION, CHUNK, LOAN, GAP, QUEUE_STATE, ORIGIN, DERIVED -> {}
         }
     }
 
@@ -164,6 +168,8 @@ public final class Resharder {
             case CHUNK -> withNewKey(key, value, queues::copyChunk);
             case QUEUE_STATE -> withNewKey(key, value, this::copyQueueState);
             case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
+            case LOAN -> copySessionFeature(key, LoanRow.decode(value).encode());
+            case GAP -> copySessionFeature(key, QueueGap.decode(value).encode());
             case ORIGIN -> exchanges.copyOrigin(shard, key, value);
             default -> {} // copied in the first pass
         }
@@ -180,6 +186,14 @@ public final class Resharder {
     private void copySubscription(byte[] newKey, byte[] value) {
         var _ = Rows.decodeSubscription(Keys.filterOf(newKey), value);
         target.batch().put(Spaces.SUBSCRIPTIONS, newKey, value);
+    }
+
+    private void copySessionFeature(byte[] key, byte[] value) {
+        byte[] session = sessions.rekey(FeatureKeys.restOf(key));
+        if (session != null) {
+            FeatureKeys keys = new FeatureKeys(ByteBuffer.wrap(session).getShort());
+            target.batch().put(Spaces.COUNTERS, keys.key(FeatureKeys.kindOf(key), session), value);
+        }
     }
 
     private void copyQueueState(byte[] newKey, byte[] value) {

@@ -27,6 +27,8 @@ enum RowKind {
     DELAYED,
     OUTBOX,
     PRESENCE,
+    LOAN,
+    GAP,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -76,6 +78,8 @@ enum RowKind {
             case FeatureKeys.DELAYED -> DELAYED;
             case FeatureKeys.OUTBOX -> OUTBOX;
             case FeatureKeys.PRESENCE -> PRESENCE;
+            case FeatureKeys.LOAN -> LOAN;
+            case FeatureKeys.GAP -> GAP;
             case FeatureKeys.DELAYED_COUNT,
                     FeatureKeys.DELAYED_TOTALS,
                     FeatureKeys.DELAYED_USER,

@@ -1,11 +1,19 @@
 package io.carillon.shard.state;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.session.QueueLimits;
+import io.carillon.session.QueueSize;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.Subscriber;
+import io.carillon.topic.Target;
 import org.jspecify.annotations.Nullable;
 
 /** A durable session, as the topic trie and the delivery loops see it. */
@@ -21,6 +29,7 @@ public final class DurableSubscriber implements Subscriber {
     private boolean denied;
     private boolean left;
     private boolean evicted;
+    private @Nullable PublisherBrake brake;
 
     /** Runs when a work queue has new messages. On its shard's loop. */
     public @Nullable JobDispatcher dispatcher;
@@ -43,6 +52,42 @@ public final class DurableSubscriber implements Subscriber {
 
     public QueueKind kind() {
         return kind;
+    }
+
+    /** Whether it is the queue of a client whose class has {@code whenFull: slow}. */
+    public boolean isProtected() {
+        return session.outbox().limits().overflow().slow() && kind == QueueKind.CLIENT;
+    }
+
+    public PublisherBrake brake() {
+        if (brake == null) {
+            brake = new PublisherBrake();
+        }
+        return brake;
+    }
+
+    /**
+     * Gives a message its position, on borrowed space if need be; null if the queue's policy drops
+     * it. A protected queue always takes it: it rejects earlier or not at all.
+     */
+    public @Nullable Queued offer(
+            ShardContext shard, Message message, QoS qos, boolean retain, Target target) {
+        TopicFilter shared = target.sharedFilter();
+        String group = shared == null ? null : shared.text();
+        Outbox outbox = session.outbox();
+        if (shard.loans().reserve(this, message.bytes(), shard.clock())
+                || (isProtected() && qos.acknowledged())) {
+            return outbox.append(message, qos, retain, target.identifiers(), group);
+        }
+        return isProtected()
+                ? null
+                : outbox.offer(
+                        message,
+                        qos,
+                        retain,
+                        target.identifiers(),
+                        group,
+                        new ClientEffects(shard, client));
     }
 
     /** Names the queue in a message, such as "work queue resize". */
@@ -115,10 +160,14 @@ public final class DurableSubscriber implements Subscriber {
 
     /** Call when its backlog or its connection has changed. */
     public void updateStalled(ShardContext shard) {
+        if (brake != null && !shard.loans().isCrowded(this)) {
+            brake.release();
+        }
         long unsent = session.outbox().messages() - session.outbox().inflight();
         boolean now =
                 online
                         && (denied
+                                || isShortOfRoom()
                                 || shard.settings()
                                         .features()
                                         .shared()
@@ -127,6 +176,15 @@ public final class DurableSubscriber implements Subscriber {
             stalled = now;
             shard.trie().stalledChanged(this, session.subscriptions().values());
         }
+    }
+
+    /** From half of a limit until a quarter, since each change is announced to all nodes. */
+    private boolean isShortOfRoom() {
+        QueueSize size = session.outbox().size();
+        QueueLimits limits = session.outbox().limits();
+        int part = stalled ? 4 : 2;
+        return size.messages() > limits.messagesMax() / part
+                || size.bytes() > limits.bytesMax() / part;
     }
 
     /** Its ACL has denied a message of a shared subscription. */

@@ -50,6 +50,7 @@ public record ShardContext(
         Journal journal,
         StoreView store,
         StoredQueues queues,
+        Loans loans,
         RetainedMessages ownRetained,
         TopicTrie trie,
         RouteAnnouncer routeAnnouncer,

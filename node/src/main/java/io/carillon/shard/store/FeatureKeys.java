@@ -2,8 +2,10 @@ package io.carillon.shard.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
+import io.carillon.record.QueueGap;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.storage.Cursor;
@@ -43,6 +45,12 @@ public record FeatureKeys(int shard) {
 
     /** The last connection number. */
     public static final char PRESENCE_NUMBER = 'n';
+
+    /** Session number → {@link LoanRow}; from feature level 3 on. */
+    public static final char LOAN = 'b';
+
+    /** Session number → {@link QueueGap}; from feature level 3 on. */
+    public static final char GAP = 'g';
 
     private static final int PREFIX_BYTES = 4;
 

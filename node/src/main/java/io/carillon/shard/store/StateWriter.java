@@ -87,6 +87,7 @@ public final class StateWriter {
         byte[] to = Keys.of(removed.session() + 1);
         batch.delete(Spaces.SESSIONS, from);
         batch.delete(Spaces.QUEUE_STATES, from);
+        batch.delete(Spaces.COUNTERS, new FeatureKeys(shard).key(FeatureKeys.GAP, from));
         List<ShardRecord.RowChange> rows = removed.rows();
         if (rows == null) {
             batch.deleteRange(Spaces.SUBSCRIPTIONS, from, to);

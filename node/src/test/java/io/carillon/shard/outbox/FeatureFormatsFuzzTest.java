@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.budget.BudgetReport;
+import io.carillon.budget.ShardUsage;
+import io.carillon.budget.Volume;
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
@@ -13,11 +16,14 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
+import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
 import io.carillon.record.Principal;
+import io.carillon.record.QueueGap;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +36,14 @@ class FeatureFormatsFuzzTest {
                 "$delayed/15/a/b".getBytes(UTF_8),
                 "$delayed/99999999999/$".getBytes(UTF_8),
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
+                new LoanRow("c", 5).encode(),
+                new QueueGap(1, 2, 3).encode(),
+                new BudgetReport(
+                                new Volume(1, 2, 3),
+                                List.of(
+                                        new ShardUsage(
+                                                4, 5, List.of(new ShardUsage.Debt(6, 7, -8)))))
+                        .encode(),
                 new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(),
                 "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8),
                 "$sparkplug/certificates/".getBytes(UTF_8),
@@ -50,9 +64,23 @@ class FeatureFormatsFuzzTest {
                 data.length,
                 () -> {
                     text(new String(data, UTF_8));
+                    row(data, LoanRow::decode, LoanRow::encode);
+                    row(data, QueueGap::decode, QueueGap::encode);
+                    report(data);
                     row(data, PresenceRow::decode, PresenceRow::encode);
                     row(data, PendingMessage::decode, PendingMessage::encode);
                 });
+    }
+
+    private static void report(byte[] data) {
+        BudgetReport report;
+        try {
+            report = BudgetReport.decode(data);
+        } catch (IllegalArgumentException e) {
+            assertEquals("corrupt budget report", e.getMessage());
+            return;
+        }
+        assertEquals(report, BudgetReport.decode(report.encode()));
     }
 
     private static void text(String text) {

@@ -53,7 +53,13 @@ final class CellSettings {
                         LARGE.inflightMax(),
                         List.of(
                                 new QueueLimits.ClientClass(
-                                        Set.of(Fixture.RECEIVER), Set.of(), small)));
+                                        Set.of(Fixture.RECEIVER),
+                                        Set.of(),
+                                        cell.receiver().isProtected()
+                                                ? small.with(
+                                                        new QueueLimits.Overflow(
+                                                                false, false, true))
+                                                : small)));
         QueueLimits retained = cell.receiver() == Receiver.RETAINED_STORE ? small : LARGE;
         long memoryBytes =
                 cell.condition() == Condition.FULL_BY_MEMORY

@@ -142,7 +142,7 @@ final class Contract {
             int max = entry.qos == QoS.EXACTLY_ONCE ? 1 : messages.get(number).transmissions;
             if (!entry.qos.acknowledged() && cell.retains() && condition.interrupts()) {
                 max++; // the end of a recent subscription's replay is stored lazily, so it may run
-                       // again
+                // again
             }
             int copies = received.copiesOf(number);
             assertTrue(
@@ -163,7 +163,10 @@ final class Contract {
             assertEquals(releasedCode(rejects), message.code);
             if (rejects && entry != Entry.MQTT_SN) {
                 assertTrue(
-                        message.explanation.contains(CellSettings.NAME),
+                        message.explanation.contains(
+                                cell.receiver().isProtected()
+                                        ? Fixture.RECEIVER
+                                        : CellSettings.NAME),
                         "the error does not name the queue: " + message);
             }
         }

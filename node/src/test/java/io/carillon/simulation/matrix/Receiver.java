@@ -12,6 +12,9 @@ enum Receiver {
     CONNECTED_BROADCAST(QueueKind.CLIENT, Overflow.SILENT_DROP),
     SHARED_MEMBER(QueueKind.CLIENT, Overflow.REPORTED_DROP),
     CLEAN_SHARED_MEMBER(null, Overflow.SILENT_DROP),
+    PROTECTED_SESSION(QueueKind.CLIENT, Overflow.REJECT),
+    PROTECTED_BROADCAST(QueueKind.CLIENT, Overflow.REJECT),
+    PROTECTED_MEMBER(QueueKind.CLIENT, Overflow.REJECT),
     WORK_QUEUE(QueueKind.WORK_QUEUE, Overflow.REJECT),
     SLOW_SINK(QueueKind.SINK, Overflow.REJECT),
     DROPPING_SINK(QueueKind.SINK, Overflow.SILENT_DROP),
@@ -36,6 +39,8 @@ enum Receiver {
     Destination open(Fixture fixture) {
         return switch (this) {
             case CLEAN_SESSION,
+                    PROTECTED_SESSION,
+                    PROTECTED_MEMBER,
                     PERSISTENT_SESSION,
                     EVICTED_SESSION,
                     SHARED_MEMBER,
@@ -44,7 +49,7 @@ enum Receiver {
                     new SessionDestination(fixture, 1);
             // The fewest sessions for which a message becomes a broadcast.
             case EVICTED_BROADCAST -> new SessionDestination(fixture, 2);
-            case CONNECTED_BROADCAST -> new SessionDestination(fixture, 5);
+            case CONNECTED_BROADCAST, PROTECTED_BROADCAST -> new SessionDestination(fixture, 5);
             case WORK_QUEUE -> new WorkQueueDestination(fixture);
             case SLOW_SINK, DROPPING_SINK -> new SinkDestination(fixture);
             case RETAINED_STORE -> new RetainedDestination(fixture);
@@ -55,8 +60,12 @@ enum Receiver {
         return this == CLEAN_SESSION || this == CLEAN_SHARED_MEMBER;
     }
 
+    boolean isProtected() {
+        return kind == QueueKind.CLIENT && overflow == Overflow.REJECT;
+    }
+
     boolean isShared() {
-        return this == SHARED_MEMBER || this == CLEAN_SHARED_MEMBER;
+        return this == SHARED_MEMBER || this == PROTECTED_MEMBER || this == CLEAN_SHARED_MEMBER;
     }
 
     boolean isEvicted() {
@@ -64,7 +73,9 @@ enum Receiver {
     }
 
     boolean isBroadcast() {
-        return this == EVICTED_BROADCAST || this == CONNECTED_BROADCAST;
+        return this == EVICTED_BROADCAST
+                || this == CONNECTED_BROADCAST
+                || this == PROTECTED_BROADCAST;
     }
 
     boolean isConnected() {

@@ -96,6 +96,15 @@ final class ClientTables {
             table.add("Session", "shard " + session.getShard() + ", led by " + session.getNode())
                     .add("Expires after", expiry(session))
                     .add("Offline since", Texts.time(session.getAwaySince()));
+            if (session.hasGap()) {
+                table.add(
+                        "Gap",
+                        "%d messages dropped for the disk budget, from %s to %s"
+                                .formatted(
+                                        session.getGap().getMessages(),
+                                        Texts.time(session.getGap().getFirstTime()),
+                                        Texts.time(session.getGap().getLastTime())));
+            }
         } else {
             table.add("Session", "transient (clean session)");
         }

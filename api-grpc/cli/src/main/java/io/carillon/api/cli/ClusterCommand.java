@@ -14,6 +14,7 @@ import io.carillon.api.v1.GetClusterRequest;
 import io.carillon.api.v1.Node;
 import io.carillon.api.v1.SyncProgress;
 import java.util.Iterator;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,11 +95,15 @@ final class ClusterCommand {
                 .done(
                         done,
                         "The feature level %s %d."
-                                .formatted(
-                                        done.getPreviousFeatureLevel() == done.getFeatureLevel()
-                                                ? "is already"
-                                                : change,
-                                        done.getFeatureLevel()));
+                                        .formatted(
+                                                done.getPreviousFeatureLevel()
+                                                                == done.getFeatureLevel()
+                                                        ? "is already"
+                                                        : change,
+                                                done.getFeatureLevel())
+                                + done.getChangesList().stream()
+                                        .map(line -> " " + line)
+                                        .collect(Collectors.joining()));
     }
 
     private static String featureLevel(Cluster cluster) {

@@ -1,0 +1,17 @@
+package io.carillon.record;
+
+/**
+ * Marks a queue that exceeds its share, so that a new leader finds it without scanning all
+ * sessions.
+ *
+ * @param idleSinceMillis when its client last consumed a message
+ */
+public record LoanRow(String clientId, long idleSinceMillis) {
+    public byte[] encode() {
+        return RowFormat.begin(64).putText(clientId).putNumber(idleSinceMillis).toBytes();
+    }
+
+    public static LoanRow decode(byte[] value) {
+        return RowFormat.read(value, row -> new LoanRow(row.getText(), row.getNumber()));
+    }
+}

@@ -1,0 +1,41 @@
+package io.carillon.shard.state;
+
+import io.carillon.shard.api.Receipt;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Slows down the publishers of a queue that must not drop. On the shard's loop. */
+public final class PublisherBrake {
+    /** Well below {@code mqtt.publishTimeout}, after which a publisher would send again. */
+    private static final long HOLD_MILLIS = 5_000;
+
+    /**
+     * From a full queue until it is no longer crowded, so that no message overtakes a rejected one.
+     */
+    public boolean rejecting;
+
+    private final List<Runnable> held = new ArrayList<>();
+
+    /**
+     * A receipt that answers when the queue has room again, or after some seconds. Its publisher's
+     * window fills meanwhile.
+     */
+    public Receipt delay(ShardContext shard, Receipt receipt) {
+        return outcome -> {
+            if (outcome.needsRetry()) {
+                receipt.done(outcome);
+                return;
+            }
+            if (held.isEmpty()) {
+                shard.loop().schedule(HOLD_MILLIS, this::release);
+            }
+            held.add(() -> receipt.done(outcome));
+        };
+    }
+
+    /** Sends the delayed answers. */
+    public void release() {
+        held.forEach(Runnable::run);
+        held.clear();
+    }
+}
