@@ -217,7 +217,7 @@ mqtt:
   #receiveMax: 256
   # Maximum in-flight QoS 1 and 2 messages to a client
   #maxInflight: 64
-  # In-flight window for a transient (clean) session while its client acknowledges promptly, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
+  # In-flight window for a session while its client acknowledges promptly, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
   #maxInflightFast: 1024
   # Maximum topic aliases that a client may use
   #topicAliasMax: 32

@@ -13,8 +13,8 @@ import java.util.Set;
  * @param dropOldest what happens when it is full: true drops the oldest message that wasn't sent
  *     yet, false refuses the new one
  * @param inflightMax the most QoS 1 and 2 messages in flight, whatever a client can take
- * @param fastInflightMax the same for a transient session whose client acknowledges promptly; not
- *     less than {@code inflightMax}
+ * @param fastInflightMax the same for a session whose client acknowledges promptly; not less than
+ *     {@code inflightMax}
  * @param classes replace these limits for some users; the first match applies
  */
 public record QueueLimits(

@@ -50,6 +50,9 @@ public final class PeerMessageType {
     /** The size of the node's disk, and what its shards have borrowed; lossy. */
     public static final byte BUDGET = 17;
 
+    /** The round trip of a consumer that falls behind; lossy. */
+    public static final byte CONSUMER_LAG = 18;
+
     /** A request: which of the shards led there may have retained topics with these prefixes? */
     public static final byte RETAINED_PROBE = 20;
 

@@ -189,7 +189,7 @@ public final class MqttKeys {
                     "mqtt.maxInflightFast",
                     Types.integer(1, 65_535),
                     "1024",
-                    "In-flight window for a transient (clean) session while its client acknowledges promptly,"
+                    "In-flight window for a session while its client acknowledges promptly,"
                             + " capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies");
 
     public static final Key<Integer> TOPIC_ALIAS_MAX =

@@ -39,6 +39,7 @@ import io.carillon.node.cluster.leaders.ShardOpener;
 import io.carillon.node.cluster.lease.MissedMessages;
 import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.node.cluster.messaging.BudgetProtocol;
+import io.carillon.node.cluster.messaging.ConsumerLagProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.FullDiskProtocol;
 import io.carillon.peers.route.Routes;
@@ -235,6 +236,7 @@ final class ClusterProtocols {
     void start(Consumer<String> onExpelled) {
         BudgetProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         FullDiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
+        ConsumerLagProtocol.start(loop, sender, dispatcher, traffic.shards().consumerLag());
         dispatcher.open();
         MembersListener end =
                 new MembersListener() {
