@@ -34,7 +34,6 @@ public final class NotSentPackets {
                     case NOT_AUTHORIZED -> qos2 && item.dup() ? DENIED_DUPLICATE : DENIED;
                     case TOO_LARGE -> TOO_LARGE;
                     case POISON_TOPIC -> POISON_TOPIC;
-                    case WORKER_UNAVAILABLE -> null;
                 };
         return qos2
                 ? new Pubrec(item.packetId(), ReasonCode.QUOTA_EXCEEDED, text, UserProperties.NONE)
@@ -42,10 +41,10 @@ public final class NotSentPackets {
     }
 
     /** Splits a batch from another node into the client's own packets and the returned messages. */
-    public static List<SessionCommand> decode(SessionCommand.Packets batch, boolean worker) {
+    public static List<SessionCommand> decode(SessionCommand.Packets batch) {
         List<NotSent.Item> items = new ArrayList<>(0);
         for (Packet packet : batch.packets()) {
-            NotSent.Item item = item(packet, worker);
+            NotSent.Item item = item(packet);
             if (item != null) {
                 items.add(item);
             }
@@ -53,29 +52,27 @@ public final class NotSentPackets {
         if (items.isEmpty()) {
             return List.of(batch);
         }
-        List<Packet> rest =
-                batch.packets().stream().filter(each -> item(each, worker) == null).toList();
+        List<Packet> rest = batch.packets().stream().filter(each -> item(each) == null).toList();
         return List.of(new SessionCommand.Packets(rest), new NotSent(items));
     }
 
-    private static NotSent.@Nullable Item item(Packet packet, boolean worker) {
+    private static NotSent.@Nullable Item item(Packet packet) {
         return switch (packet) {
             case Puback(int id, var reason, var text, _) when reason == ReasonCode.QUOTA_EXCEEDED ->
-                    item(id, QoS.AT_LEAST_ONCE, text, worker);
+                    item(id, QoS.AT_LEAST_ONCE, text);
             case Pubrec(int id, var reason, var text, _) when reason == ReasonCode.QUOTA_EXCEEDED ->
-                    item(id, QoS.EXACTLY_ONCE, text, worker);
+                    item(id, QoS.EXACTLY_ONCE, text);
             default -> null;
         };
     }
 
-    private static NotSent.@Nullable Item item(
-            int id, QoS qos, @Nullable String text, boolean worker) {
+    private static NotSent.@Nullable Item item(int id, QoS qos, @Nullable String text) {
         Cause cause =
                 switch (Objects.requireNonNullElse(text, "")) {
                     case DENIED, DENIED_DUPLICATE -> Cause.NOT_AUTHORIZED;
                     case TOO_LARGE -> Cause.TOO_LARGE;
                     case POISON_TOPIC -> Cause.POISON_TOPIC;
-                    default -> worker ? Cause.WORKER_UNAVAILABLE : null;
+                    default -> null;
                 };
         return cause == null
                 ? null

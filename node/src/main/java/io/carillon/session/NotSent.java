@@ -9,10 +9,7 @@ public record NotSent(List<Item> items) implements SessionCommand {
     public enum Cause {
         NOT_AUTHORIZED,
         TOO_LARGE,
-        POISON_TOPIC,
-
-        /** A worker's connection could not take the job. */
-        WORKER_UNAVAILABLE
+        POISON_TOPIC
     }
 
     /** One message, with the header fields of its PUBLISH. */

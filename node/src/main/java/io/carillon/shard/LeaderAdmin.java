@@ -250,7 +250,7 @@ public final class LeaderAdmin {
                 List.copyOf(session.subscriptions().values()),
                 shard.settings().queue(clientId).of(client.principal),
                 outbox.size(),
-                outbox.isFullFor(like.bytes()),
+                outbox.isFullOfReadable(like.bytes()),
                 outbox.isWindowFull(),
                 channel != null && channel.congested(),
                 queueing.obstacle(),

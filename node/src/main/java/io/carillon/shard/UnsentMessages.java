@@ -67,8 +67,6 @@ final class UnsentMessages {
                 case NOT_AUTHORIZED -> denied(item, read(seq, lastSeq));
                 case TOO_LARGE -> remove(item, QueueExit.TOO_LARGE); // [MQTT-3.1.2-25]
                 case POISON_TOPIC -> remove(item, QueueExit.POISON_TOPIC);
-                case WORKER_UNAVAILABLE ->
-                        throw new IllegalArgumentException(client.id + " is not a worker");
             }
         }
     }

@@ -25,11 +25,7 @@ class NotSentPacketsTest {
                 (SessionMessage.Command)
                         PeerCodec.decode(PeerCodec.encode(new SessionMessage.Command(1, command)));
         assertEquals(
-                command,
-                NotSentPackets.decode(
-                                (SessionCommand.Packets) read.command(),
-                                cause == NotSent.Cause.WORKER_UNAVAILABLE)
-                        .getLast());
+                command, NotSentPackets.decode((SessionCommand.Packets) read.command()).getLast());
     }
 
     @Test
@@ -39,13 +35,9 @@ class NotSentPacketsTest {
         Packet marked = new Pubrec(1, ReasonCode.QUOTA_EXCEEDED, "\0", UserProperties.NONE);
         Packet plain = new Puback(2, ReasonCode.QUOTA_EXCEEDED);
         assertEquals(marked, NotSentPackets.encode(denied));
-        assertEquals(
-                plain,
-                NotSentPackets.encode(
-                        new NotSent.Item(
-                                2, AT_LEAST_ONCE, false, NotSent.Cause.WORKER_UNAVAILABLE)));
+
         assertEquals(
                 List.of(new SessionCommand.Packets(List.of(plain)), new NotSent(List.of(denied))),
-                NotSentPackets.decode(new SessionCommand.Packets(List.of(marked, plain)), false));
+                NotSentPackets.decode(new SessionCommand.Packets(List.of(marked, plain))));
     }
 }

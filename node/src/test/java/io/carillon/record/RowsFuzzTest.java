@@ -19,6 +19,7 @@ import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -123,6 +124,14 @@ class RowsFuzzTest {
                                 ChunkRows.encode(new Chunk(1, 9, entries, new int[] {0, 1, 0, 0}))),
                         seed(BLOCK, ChunkRows.encode(List.of(MESSAGE, MESSAGE))),
                         seed(BLOCK, ChunkRows.encode(List.of(describedMessage()))),
+                        seed(
+                                QUEUE,
+                                ChunkRows.encode(
+                                        new QueueState(
+                                                9,
+                                                new long[0],
+                                                new long[0],
+                                                new WithheldState(2, 40, 3, 8, 1, Map.of(3L, 4))))),
                         seed(
                                 QUEUE,
                                 ChunkRows.encode(

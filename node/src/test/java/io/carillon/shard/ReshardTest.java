@@ -53,6 +53,17 @@ class ReshardTest {
     }
 
     @Test
+    void withheldMessagesAreRestored() throws IOException {
+        RestrictedClient client = new RestrictedClient(node, "#");
+        client.denied = "x";
+        List.of("x1", "a", "x2").forEach(topic -> node.publish(topic, topic, QoS.EXACTLY_ONCE));
+        assertEquals(List.of("a"), client.drain());
+        reshard();
+        client.reconnect(node, "");
+        assertEquals(List.of("a", "x1", "x2"), client.drain());
+    }
+
+    @Test
     void sharedMessagesAreDeliveredAndThenFreed() throws IOException {
         subscribeDevices();
         node.publish("all", "before", QoS.AT_LEAST_ONCE);

@@ -83,7 +83,7 @@ final class RemoteClients {
                             command,
                             outcome -> loop.execute(() -> detached(channel, outcome)));
             case Packets batch ->
-                    NotSentPackets.decode(batch, false)
+                    NotSentPackets.decode(batch)
                             .forEach(
                                     each ->
                                             shards.execute(
