@@ -185,9 +185,7 @@ record Core(
                     StoredBefore.of(disk, !config.get(ClusterKeys.ENABLED), shardMetrics);
             tell(before, config.dataDir());
             stored = Durability.brief(config.get(StorageKeys.FSYNC)) + "; " + before;
-            parts.add(
-                    "disk guard",
-                    DiskGuard.start(config, disk::diskBytes, shards, readiness, ioLoops.group()));
+            parts.add("disk guard", DiskGuard.start(config, disk::diskBytes, shards, readiness));
         }
         return new Core(
                 store,

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -190,8 +191,11 @@ public final class ChunkRows {
         row.putNumber(state.head());
         put(row, state.doneBeyond());
         put(row, state.released());
-        if (state.withheld() != null) {
-            state.withheld().putTo(row);
+        if (state.withheld() != null || state.expiry() != null) {
+            Objects.requireNonNullElse(state.withheld(), WithheldState.NONE).putTo(row);
+        }
+        if (state.expiry() != null) {
+            state.expiry().putTo(row);
         }
         return row.toBytes();
     }
@@ -209,7 +213,8 @@ public final class ChunkRows {
                 row.getNumber(0, Long.MAX_VALUE),
                 ranges(row),
                 ranges(row),
-                row.atEnd() ? null : WithheldState.from(row));
+                row.atEnd() ? null : WithheldState.from(row),
+                row.atEnd() ? null : ExpiryMark.from(row));
     }
 
     /** Pairs of places, upwards: none can be in two of them. */

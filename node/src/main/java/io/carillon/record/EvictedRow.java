@@ -1,5 +1,7 @@
 package io.carillon.record;
 
+import static io.carillon.mqtt.packet.Message.NEVER;
+
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.storage.StorageException;
@@ -10,10 +12,21 @@ import io.carillon.storage.StorageException;
  * @param answered whether its last connection received a CONNACK
  * @param nextBroadcast its queue lacks the matching broadcasts from this number on
  * @param messages the length of its queue
+ * @param expiryMillis when its queue is next searched for expired messages; from feature level 3
  */
 public record EvictedRow(
-        SessionRow session, boolean answered, long nextBroadcast, long messages, long bytes) {
+        SessionRow session,
+        boolean answered,
+        long nextBroadcast,
+        long messages,
+        long bytes,
+        long expiryMillis) {
     private static final int FORMAT = 1;
+
+    public EvictedRow(
+            SessionRow session, boolean answered, long nextBroadcast, long messages, long bytes) {
+        this(session, answered, nextBroadcast, messages, bytes, NEVER);
+    }
 
     /** The same with its disconnect time, and so its expiry, moved. */
     public EvictedRow shifted(long millis) {
@@ -24,17 +37,19 @@ public record EvictedRow(
                         answered,
                         nextBroadcast,
                         messages,
-                        bytes);
+                        bytes,
+                        expiryMillis);
     }
 
     public byte[] encode() {
-        return writer().putLong(session.session())
-                .putBytes(Rows.encode(session))
-                .putFlag(answered)
-                .putNumber(nextBroadcast)
-                .putNumber(messages)
-                .putNumber(bytes)
-                .toBytes();
+        FieldWriter row =
+                writer().putLong(session.session())
+                        .putBytes(Rows.encode(session))
+                        .putFlag(answered)
+                        .putNumber(nextBroadcast)
+                        .putNumber(messages)
+                        .putNumber(bytes);
+        return (expiryMillis == NEVER ? row : row.putNumber(expiryMillis)).toBytes();
     }
 
     public static EvictedRow decode(byte[] value) {
@@ -44,7 +59,8 @@ public record EvictedRow(
                 in.getFlag(),
                 in.getNumber(),
                 in.getNumber(),
-                in.getNumber());
+                in.getNumber(),
+                in.atEnd() ? NEVER : in.getNumber());
     }
 
     static FieldWriter writer() {

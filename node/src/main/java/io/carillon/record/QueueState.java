@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param released places whose message the subscriber has (PUBREC), as ranges
  */
 public record QueueState(
-        long head, long[] doneBeyond, long[] released, @Nullable WithheldState withheld) {
+        long head,
+        long[] doneBeyond,
+        long[] released,
+        @Nullable WithheldState withheld,
+        @Nullable ExpiryMark expiry) {
     private static final long[] NONE = {};
 
     public static final QueueState NEW = new QueueState(0, NONE, NONE);
 
     public QueueState(long head, long[] doneBeyond, long[] released) {
-        this(head, doneBeyond, released, null);
+        this(head, doneBeyond, released, null, null);
     }
 }

@@ -489,10 +489,7 @@ public final class Outbox {
         if (!first.isEmpty()) {
             headSeq = first.getFirst().seq();
             messages = end.messages();
-            // Those in between that are done with are taken to have been of the same size. There
-            // may be more of either than the limits say, which may have been higher before.
-            double waiting = (double) messages / (nextSeq - headSeq);
-            bytes = (long) (waiting * (bytesEver - first.getFirst().bytesBefore()));
+            bytes = store.loaded(session, first.getFirst(), headSeq < sentSeq, end);
             lastQos0Seq = nextSeq - 1; // it may be one
             if (crashed) {
                 int sentMax = Math.max(storedSentMax, limits.inflightMax() + UNSETTLED_MAX);

@@ -23,6 +23,18 @@ public interface QueueStore {
     /** Where a queue ends. */
     End end(long session);
 
+    /**
+     * The session has loaded a queue that is not empty. Returns the bytes of its messages.
+     *
+     * @param sent whether the first message may have been sent
+     */
+    default long loaded(long session, Queued first, boolean sent, End end) {
+        return (long)
+                ((double) end.messages()
+                        / (end.seq() - first.seq())
+                        * (end.bytesEver() - first.bytesBefore()));
+    }
+
     /** The place behind the first {@code count} entries of a queue. */
     long placeBehind(long session, int count);
 

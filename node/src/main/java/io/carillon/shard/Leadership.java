@@ -23,6 +23,7 @@ import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
 import io.carillon.shard.queue.BudgetMonitor;
 import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.queue.MessageExpiry;
 import io.carillon.shard.queue.QueueSampler;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.SendScheduler;
@@ -64,6 +65,7 @@ final class Leadership {
     private final RetainedStore retaining;
     private final SendScheduler scheduler;
     private final QueueSampler queueRounds;
+    private final MessageExpiry messageExpiry;
     private final PublishIntake intake;
     private final BudgetMonitor budget;
     private final ShardOutbox outbox;
@@ -82,6 +84,7 @@ final class Leadership {
         this.outbox = new ShardOutbox(context);
         this.presence = new Presence(context, outbox);
         this.sessions = new Sessions(context);
+        this.messageExpiry = new MessageExpiry(context, sessions.evicted(), scheduler);
         this.attachments = new Attachments(context, sessions, scheduler, presence);
         this.commands =
                 new ClientCommands(
@@ -234,6 +237,7 @@ final class Leadership {
             workQueues.tick();
             outbox.tick();
             fillOutbox();
+            messageExpiry.tick();
         }
     }
 

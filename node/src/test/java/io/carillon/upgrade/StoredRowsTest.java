@@ -28,6 +28,9 @@ final class StoredRowsTest {
     private static final Set<String> UNRELEASED =
             Set.of(
                     "QueueState.withheld",
+                    "QueueState.expiry",
+                    "EvictedRow.expiryMillis",
+                    "SessionRow.sentMax",
                     "BroadcastRow.pinned",
                     "PendingMessage.picks",
                     "RefusalRow.picks");

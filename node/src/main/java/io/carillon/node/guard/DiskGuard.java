@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,14 +36,16 @@ public final class DiskGuard implements AutoCloseable {
     private final Shards shards;
     private final Readiness readiness;
     private final ScheduledFuture<?> checks;
+
+    /** Measuring a stalled disk blocks, so it must not happen on an event loop. */
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("disk-guard").factory());
+
     private boolean low;
 
     private DiskGuard(
-            CarillonConfig config,
-            LongSupplier storeBytes,
-            Shards shards,
-            Readiness readiness,
-            ScheduledExecutorService timer)
+            CarillonConfig config, LongSupplier storeBytes, Shards shards, Readiness readiness)
             throws IOException {
         this.dataDir = config.dataDir().toAbsolutePath().normalize();
         this.disk = Files.getFileStore(dataDir);
@@ -53,7 +56,8 @@ public final class DiskGuard implements AutoCloseable {
         this.readiness = readiness;
         measureBudget(disk.getUsableSpace()); // before the first message arrives
         this.checks =
-                timer.scheduleAtFixedRate(this::check, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                timer.scheduleWithFixedDelay(
+                        this::check, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -64,14 +68,10 @@ public final class DiskGuard implements AutoCloseable {
      * @throws StartException if the disk of the directory can't be asked
      */
     public static DiskGuard start(
-            CarillonConfig config,
-            LongSupplier storeBytes,
-            Shards shards,
-            Readiness readiness,
-            ScheduledExecutorService timer)
+            CarillonConfig config, LongSupplier storeBytes, Shards shards, Readiness readiness)
             throws StartException {
         try {
-            return new DiskGuard(config, storeBytes, shards, readiness, timer);
+            return new DiskGuard(config, storeBytes, shards, readiness);
         } catch (IOException e) {
             throw new StartException(
                     "cannot read the free space of " + config.dataDir() + ": " + e);
@@ -148,5 +148,6 @@ public final class DiskGuard implements AutoCloseable {
     @Override
     public void close() {
         checks.cancel(false);
+        timer.shutdown();
     }
 }

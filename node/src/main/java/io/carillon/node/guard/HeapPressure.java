@@ -8,6 +8,7 @@ import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how full the heap still is after a collection, in percent: what is garbage already
@@ -41,13 +42,16 @@ public final class HeapPressure implements IntSupplier {
         }
         return now - collectedNanos > FRESH_NANOS
                 ? 0
-                : pools.stream().mapToInt(HeapPressure::percent).max().orElse(0);
+                : pools.stream()
+                        .mapToInt(pool -> percent(pool.getCollectionUsage(), pool.getUsage()))
+                        .max()
+                        .orElse(0);
     }
 
-    private static int percent(MemoryPoolMXBean pool) {
-        MemoryUsage left = pool.getCollectionUsage();
+    /** Young collections free large buffers without updating the pool's usage after collection. */
+    static int percent(@Nullable MemoryUsage left, MemoryUsage now) {
         return left == null || left.getMax() <= 0
                 ? 0
-                : (int) (left.getUsed() * 100 / left.getMax());
+                : (int) (Math.min(left.getUsed(), now.getUsed()) * 100 / left.getMax());
     }
 }

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * their connections, and get what is on its way.
  *
  * <p>It takes three seconds in a row to begin, three more until publishers pause, and three in
- * which both measures are well below their limits to end.
+ * which both measures are well below their limits to end. After a loop was blocked rather than
+ * busy, one is enough.
  */
 public final class OverloadGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
@@ -46,6 +47,8 @@ public final class OverloadGuard implements AutoCloseable {
     private final EventLoopDeliveries deliveryLoops;
     private int strained;
     private int calm;
+    private long firstDelayMillis;
+    private boolean blocked;
     private volatile Relief relief = Relief.NONE;
     private @Nullable ScheduledFuture<?> checks;
 
@@ -78,7 +81,13 @@ public final class OverloadGuard implements AutoCloseable {
         long delayMillis = TimeUnit.NANOSECONDS.toMillis(loopDelayNanos.getAsLong());
         int heap = heapPercent.getAsInt();
         if (isOver(delayMillis, delayMillisMax) || isOver(heap, heapPercentMax)) {
-            strained++;
+            firstDelayMillis = strained++ == 0 ? delayMillis : firstDelayMillis;
+            // The delay of a blocked loop grows with the clock; its last reading may be repeated.
+            blocked =
+                    strained >= REFUSING_AFTER
+                            && !isOver(heap, heapPercentMax)
+                            && delayMillis - firstDelayMillis
+                                    >= (strained - 1) * INTERVAL_MILLIS / 2;
             calm = 0;
         } else {
             strained = 0;
@@ -93,7 +102,7 @@ public final class OverloadGuard implements AutoCloseable {
             next = Relief.PAUSING_PUBLISHERS;
         } else if (strained >= REFUSING_AFTER && relief == Relief.NONE) {
             next = Relief.REFUSING_CLIENTS;
-        } else if (calm >= OVER_AFTER) {
+        } else if (calm >= (blocked ? 1 : OVER_AFTER)) {
             next = Relief.NONE;
         }
         if (next != relief) {

@@ -45,7 +45,8 @@ final class ProcessMemory implements MemoryRelease.Memory {
     @Override
     public void release(boolean on) {
         if (on) {
-            Thread.ofVirtual().name("store-flush").start(store::emptyWriteBuffers);
+            // On a stalled disk the native call would pin a virtual thread's carrier.
+            Thread.ofPlatform().daemon().name("store-flush").start(store::emptyWriteBuffers);
             beforeMarking = set(MARKING);
         } else {
             restore(beforeMarking);

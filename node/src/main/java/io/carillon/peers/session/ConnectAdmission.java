@@ -34,6 +34,9 @@ final class ConnectAdmission {
     private int window;
     private int silentTicks;
 
+    /** The shard answers nothing at all, so a smaller window would only slow its recovery. */
+    private boolean stalled;
+
     ConnectAdmission(
             Loop loop,
             FailoverPriority priority,
@@ -64,6 +67,7 @@ final class ConnectAdmission {
     }
 
     private void answered(Connection connection) {
+        stalled &= !connection.isAttached();
         silentTicks = 0;
         if (inFlight.remove(connection) && !queued.isEmpty()) {
             loop.execute(this::fillWindow);
@@ -92,10 +96,11 @@ final class ConnectAdmission {
         if (Collections.disjoint(inFlight, earlier)) {
             window = Math.min(windowMax, window + 1);
         } else if (++silentTicks < SILENT_TICKS_MAX) {
-            window = Math.max(1, window / 2);
+            window = stalled ? window : Math.max(1, window / 2);
         } else {
             silentTicks = 0;
             window = windowMax;
+            stalled = true;
             inFlight.clear();
         }
         fillWindow();

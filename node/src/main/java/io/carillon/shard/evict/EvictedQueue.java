@@ -74,7 +74,8 @@ final class EvictedQueue {
                         row.answered(),
                         nextBroadcast,
                         size.messages(),
-                        size.bytes());
+                        size.bytes(),
+                        shard.queues().expiries().indexMillis(row.session().session()));
         store.gather(before, row);
     }
 

@@ -33,6 +33,9 @@ public final class EvictedSessions {
     /** A message for more evicted sessions becomes a broadcast, and loads none. */
     private static final int LOADS_MAX = 64;
 
+    /** The same while eviction is behind: each load then costs an eviction. */
+    private static final int LOADS_BEHIND_MAX = 4;
+
     private static final int FILTERS_CACHED = 256;
     private static final int SCAN_ROWS = 512;
 
@@ -252,13 +255,26 @@ public final class EvictedSessions {
             shard.metrics().droppedOffline.add(clientIds.size());
             return Set.of();
         }
-        if (clientIds.size()
-                <= Math.clamp(shard.settings().sessions().offlineMax().getAsInt(), 1, LOADS_MAX)) {
-            clientIds.forEach(this::load);
-            return Set.of();
+        boolean behind = !clientIds.isEmpty() && evictor.isBehind();
+        int offlineMax = shard.settings().sessions().offlineMax().getAsInt();
+        if (clientIds.size() <= Math.clamp(offlineMax, 1, behind ? LOADS_BEHIND_MAX : LOADS_MAX)) {
+            if (!behind) {
+                clientIds.forEach(this::loadForMessage);
+                return Set.of();
+            }
+            if (evictor.evictReloaded()) {
+                return loadSubscribers(publication); // some of those may be subscribers
+            }
         }
         broadcasts.requireRoom();
         return filters;
+    }
+
+    private void loadForMessage(String clientId) {
+        Client client = load(clientId);
+        if (client != null) {
+            evictor.loadedByMessage(client);
+        }
     }
 
     private List<String> subscribersOf(String filter) {

@@ -52,11 +52,13 @@ public final class EvictedStore {
     // These share a record with the queue entries and sequence numbers that they belong to.
     private final Supplier<ShardRecord> turnRecord = this::takeGathered;
     private final Map<String, EvictedRow> updated = new LinkedHashMap<>();
-    private final List<RowChange> broadcasts = new ArrayList<>();
+    private final List<RowChange> otherRows = new ArrayList<>();
     private final Map<Long, Long> progress = new LinkedHashMap<>();
 
     /** No stored expiry is earlier, so a scan skips the tombstones before it. */
     private long firstExpiry;
+
+    private long firstMessageExpiry;
 
     /** An entry of the filter index. */
     public record Subscribed(String clientId, Subscription subscription) {
@@ -135,15 +137,35 @@ public final class EvictedStore {
                         keys.key(EXPIRY, firstExpiry),
                         keys.key(EXPIRY, until),
                         max,
-                        (key, value) ->
-                                Map.entry(
-                                        EvictedKeys.numberOf(key),
-                                        new String(value, StandardCharsets.UTF_8)));
+                        EvictedStore::indexEntry);
         firstExpiry = due.isEmpty() ? until : due.getFirst().getKey();
         return due.stream()
                 .filter(each -> shard.clock().hasPassed(each.getKey() + totals.clockShiftMillis()))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    /** The first clients whose queues have expired messages. Reads nothing until one is due. */
+    public List<String> withExpiredMessages(int max) {
+        if (totals.sessions() == 0 || firstMessageExpiry > shard.clock().earliestMillis()) {
+            return List.of();
+        }
+        shard.journal().flush();
+        List<Map.Entry<Long, String>> first =
+                scan(
+                        keys.key(EvictedKeys.MESSAGE_EXPIRY, firstMessageExpiry),
+                        keys.end(EvictedKeys.MESSAGE_EXPIRY),
+                        max,
+                        EvictedStore::indexEntry);
+        firstMessageExpiry = first.isEmpty() ? Long.MAX_VALUE : first.getFirst().getKey();
+        return first.stream()
+                .filter(each -> shard.clock().hasPassed(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static Map.Entry<Long, String> indexEntry(byte[] key, byte[] value) {
+        return Map.entry(EvictedKeys.numberOf(key), new String(value, StandardCharsets.UTF_8));
     }
 
     /** Replaces the session rows of these clients by evicted rows. */
@@ -160,10 +182,14 @@ public final class EvictedStore {
                                     client.answered,
                                     totals.nextBroadcast(),
                                     queue.messages(),
-                                    queue.bytes()));
+                                    queue.bytes(),
+                                    shard.queues()
+                                            .expiries()
+                                            .indexMillis(session.row().session())));
             rows.add(new RowChange(Spaces.SESSIONS, Keys.of(session.row().session()), null));
             rows.addAll(keys.rows(row, session.subscriptions().values()));
             next = next.plus(1, row, session.subscriptions().size());
+            firstMessageExpiry = Math.min(firstMessageExpiry, row.expiryMillis());
             firstExpiry = Math.min(firstExpiry, row.session().expiresAtMillis());
         }
         append(rows, next);
@@ -191,18 +217,23 @@ public final class EvictedStore {
     void gather(EvictedRow before, EvictedRow after) {
         shard.journal().gather(turnRecord);
         updated.put(after.session().clientId(), after);
+        if (before.expiryMillis() != after.expiryMillis()) {
+            keys.messageExpiry(before).forEach(row -> otherRows.add(row.deleted()));
+            otherRows.addAll(keys.messageExpiry(after));
+            firstMessageExpiry = Math.min(firstMessageExpiry, after.expiryMillis());
+        }
         setTotals(totals.plus(1, after, 0).plus(-1, before, 0));
     }
 
     void gather(BroadcastRow broadcast) {
         shard.journal().gather(turnRecord);
-        broadcasts.add(keys.row(broadcast));
+        otherRows.add(keys.row(broadcast));
         setTotals(totals.plusBroadcast());
     }
 
     void gatherDeletion(char kind, BroadcastRow broadcast) {
         shard.journal().gather(turnRecord);
-        broadcasts.add(keys.deletion(kind, broadcast.number()));
+        otherRows.add(keys.deletion(kind, broadcast.number()));
     }
 
     /** The number of the next broadcast for a session in the heap, as stored. */
@@ -219,12 +250,12 @@ public final class EvictedStore {
     private ShardRecord takeGathered() {
         List<RowChange> rows = new ArrayList<>();
         updated.values().forEach(row -> rows.add(keys.row(stored(row))));
-        rows.addAll(broadcasts);
+        rows.addAll(otherRows);
         progress.forEach((session, next) -> rows.add(keys.progress(session, next)));
         rows.add(keys.row(totals));
         progress.clear();
         updated.clear();
-        broadcasts.clear();
+        otherRows.clear();
         return new RowsChanged(rows);
     }
 

@@ -18,16 +18,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Evicts the sessions that have been offline longest, while a shard has too many in the heap. */
 public final class Evictor {
     private static final int BATCH_MAX = 128;
+
+    private static final int EXCESS_MIN = 64;
+    private static final int EXCESS_DIVISOR = 4;
 
     private final ShardContext shard;
     private final SummaryPages summary;
     private final Consumer<List<Client>> eviction;
     private final BooleanSupplier clockIsSteady;
     private final LinkedHashSet<Client> offline = new LinkedHashSet<>();
+
+    /** Those of the offline sessions that a message has loaded, oldest first. */
+    private final LinkedHashSet<Client> reloaded = new LinkedHashSet<>();
 
     /** Numbers of sessions that may still be in the summary. */
     private final Deque<Long> ended = new ArrayDeque<>();
@@ -53,6 +60,58 @@ public final class Evictor {
     /** The client has connected, or its session has ended. */
     public void exclude(Client client) {
         offline.remove(client);
+        reloaded.remove(client);
+    }
+
+    void loadedByMessage(Client client) {
+        reloaded.add(client);
+    }
+
+    /**
+     * True if messages have loaded so many sessions beyond the limit that they may load no more.
+     */
+    boolean isBehind() {
+        int offlineMax = shard.settings().sessions().offlineMax().getAsInt();
+        return Math.min(reloaded.size(), offline.size() - offlineMax)
+                >= Math.max(EXCESS_MIN, offlineMax / EXCESS_DIVISOR);
+    }
+
+    /**
+     * Evicts sessions that messages have loaded. They are still in the summary, so this waits
+     * neither for peers nor for a commit. Returns false if nothing can be evicted now.
+     */
+    boolean evictReloaded() {
+        if (!mayWrite()) {
+            return false;
+        }
+        List<Client> batch = new ArrayList<>();
+        for (int i = 0; i < EXCESS_MIN && !reloaded.isEmpty(); i++) {
+            Client client = reloaded.removeFirst();
+            List<Fingerprint> filters = filtersIfEvictable(client);
+            long session = client.requireSubscriber().session().row().session();
+            if (filters != null
+                    && isIdle(client)
+                    && Set.copyOf(summary.of(session)).containsAll(filters)) {
+                batch.add(client);
+            }
+        }
+        evict(batch);
+        return true;
+    }
+
+    private void evict(List<Client> clients) {
+        if (!clients.isEmpty()) {
+            eviction.accept(clients);
+            clients.forEach(this::exclude);
+        }
+    }
+
+    private @Nullable List<Fingerprint> filtersIfEvictable(Client client) {
+        DurableSession session = client.requireSubscriber().session();
+        return shard.settings().sessions().isEvictable(session.row())
+                        && !client.requireSubscriber().isProtected()
+                ? SummaryPage.fingerprints(session.subscriptions().values())
+                : null;
     }
 
     public void ended(long session) {
@@ -75,12 +134,9 @@ public final class Evictor {
         Set<FilterShape> shapes = new HashSet<>(shard.trie().summary().shapes());
         for (int i = 0; i < Math.min(excess, BATCH_MAX); i++) {
             Client client = offline.removeFirst();
+            reloaded.remove(client);
             DurableSession session = client.requireSubscriber().session();
-            List<Fingerprint> filters =
-                    shard.settings().sessions().isEvictable(session.row())
-                                    && !client.requireSubscriber().isProtected()
-                            ? SummaryPage.fingerprints(session.subscriptions().values())
-                            : null;
+            List<Fingerprint> filters = filtersIfEvictable(client);
             if (filters != null && RouteSummary.admit(filters, shapes)) {
                 changes.put(session.row().session(), filters);
                 batch.add(client);
@@ -103,19 +159,14 @@ public final class Evictor {
             return;
         }
         List<Client> idle = batch.stream().filter(Evictor::isIdle).toList();
-        if (!idle.isEmpty()) {
-            eviction.accept(idle);
-            idle.forEach(offline::remove);
-        }
+        evict(idle);
         if (idle.size() > BATCH_MAX / 2 || batch.isEmpty() || !ended.isEmpty()) {
             run();
         }
     }
 
     private boolean mayWrite() {
-        return shard.journal().takesMore()
-                && shard.diskSpace().mayGrow(shard.number())
-                && clockIsSteady.getAsBoolean();
+        return shard.journal().takesMore() && clockIsSteady.getAsBoolean();
     }
 
     private static boolean isIdle(Client client) {

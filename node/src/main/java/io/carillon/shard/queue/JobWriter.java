@@ -8,6 +8,7 @@ import io.carillon.record.Stamp;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.ShardContext;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class JobWriter {
                 new Stamp(shard.now(), publication.publisherId(), null)
                         .onExpiring(publication.message());
         DurableSession session = queue.session();
+        ExpiredMessages.makeRoom(shard, queue, job.bytes());
         if (!reserve && session.outbox().isFullFor(job.bytes())) {
             return null;
         }

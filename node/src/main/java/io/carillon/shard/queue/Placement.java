@@ -21,6 +21,7 @@ import io.carillon.shard.queue.PendingCommits.Placed;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.PublisherBrake;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
@@ -72,6 +73,7 @@ final class Placement {
             return false;
         }
         Outbox outbox = queue.session().outbox();
+        ExpiredMessages.makeRoom(shard, queue, publication.message().bytes());
         PublisherBrake brake = queue.brake();
         // An empty queue takes a message of any size, or it would reject that one forever.
         brake.rejecting =

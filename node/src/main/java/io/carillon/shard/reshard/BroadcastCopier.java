@@ -184,7 +184,12 @@ final class BroadcastCopier {
             }
         }
         return new EvictedRow(
-                row.session(), row.answered(), 0, row.messages() + messages, row.bytes() + bytes);
+                row.session(),
+                row.answered(),
+                0,
+                row.messages() + messages,
+                row.bytes() + bytes,
+                row.expiryMillis());
     }
 
     private static @Nullable Target receiver(

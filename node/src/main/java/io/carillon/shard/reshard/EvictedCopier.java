@@ -80,7 +80,12 @@ final class EvictedCopier {
         SessionRow session = sessions.relocate(oldShard, old.session());
         EvictedRow row =
                 new EvictedRow(
-                        session, old.answered(), old.nextBroadcast(), old.messages(), old.bytes());
+                        session,
+                        old.answered(),
+                        old.nextBroadcast(),
+                        old.messages(),
+                        old.bytes(),
+                        old.expiryMillis());
         scratch.put(EVICTED, Keys.of(oldShard, session.session()), row.encode());
     }
 

@@ -68,7 +68,11 @@ enum RowKind {
             case EvictedKeys.TOTALS -> EVICTED_TOTALS;
             case EvictedKeys.BROADCAST, EvictedKeys.LOADED_BROADCAST -> BROADCAST;
             case EvictedKeys.PROGRESS -> BROADCAST_PROGRESS;
-            case EvictedKeys.FILTER, EvictedKeys.PAGE, EvictedKeys.EXPIRY -> DERIVED;
+            case EvictedKeys.FILTER,
+                    EvictedKeys.PAGE,
+                    EvictedKeys.EXPIRY,
+                    EvictedKeys.MESSAGE_EXPIRY ->
+                    DERIVED;
             default -> DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
         };
     }

@@ -75,6 +75,7 @@ public final class DurableSubscriber implements Subscriber {
         TopicFilter shared = target.sharedFilter();
         String group = shared == null ? null : shared.text();
         Outbox outbox = session.outbox();
+        ExpiredMessages.makeRoom(shard, this, message.bytes());
         if (shard.loans().reserve(this, message.bytes(), shard.clock())
                 || (isProtected() && qos.acknowledged())) {
             return outbox.append(message, qos, retain, target.identifiers(), group);

@@ -12,4 +12,7 @@ public interface JobDispatcher {
 
     /** Moves the oldest jobs that no worker has to the dead-letter queue; returns how many. */
     int skip(int max);
+
+    /** Forgets a message that is about to be removed; false if it is in use and must stay. */
+    boolean withdraw(long seq);
 }

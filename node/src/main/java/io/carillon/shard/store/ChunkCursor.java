@@ -4,6 +4,8 @@ import io.carillon.record.ChunkHead;
 import io.carillon.record.ChunkRows;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.StoreView;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +85,23 @@ final class ChunkCursor implements AutoCloseable {
         try (Cursor cursor = store.cursor(Spaces.QUEUES, Keys.of(session, lookBack(fromSeq)), to)) {
             return cursor.seekBack(to) ? Row.at(cursor) : null;
         }
+    }
+
+    /** Up to so many unfinished positions, evenly spread over the given number of them. */
+    static List<Long> sample(SessionQueue queue, long messages, int max) {
+        List<Long> positions = new ArrayList<>();
+        long count = Math.min(max, messages);
+        long start = queue.nextUnfinished(0);
+        long passed = 0;
+        for (int i = 0; i < count; i++) {
+            long index = i * messages / count;
+            while (index - passed >= queue.unfinishedEnd(start) - start) {
+                passed += queue.unfinishedEnd(start) - start;
+                start = queue.nextUnfinished(queue.unfinishedEnd(start));
+            }
+            positions.add(start + index - passed);
+        }
+        return positions;
     }
 
     /** The earliest start of a chunk that contains the position. */

@@ -31,6 +31,9 @@ public record EvictedKeys(int shard) {
     /** Number → {@link BroadcastRow} for the sessions in the heap. */
     public static final char LOADED_BROADCAST = 'l';
 
+    /** {@link EvictedRow#expiryMillis}, session number → client ID. From feature level 3. */
+    public static final char MESSAGE_EXPIRY = 'm';
+
     /** Session number → the number of its next such broadcast. */
     public static final char PROGRESS = 'n';
 
@@ -98,6 +101,7 @@ public record EvictedKeys(int shard) {
         SessionRow session = evicted.session();
         List<RowChange> rows = new ArrayList<>();
         rows.add(row(evicted));
+        rows.addAll(messageExpiry(evicted));
         for (Subscription each : subscriptions) {
             rows.add(
                     put(
@@ -111,6 +115,19 @@ public record EvictedKeys(int shard) {
                             session.clientId().getBytes(StandardCharsets.UTF_8)));
         }
         return rows;
+    }
+
+    /** The session's entry in the index of message expiries, if it has one. */
+    public List<RowChange> messageExpiry(EvictedRow evicted) {
+        SessionRow session = evicted.session();
+        return evicted.expiryMillis() == Long.MAX_VALUE
+                ? List.of()
+                : List.of(
+                        put(
+                                key(
+                                        MESSAGE_EXPIRY,
+                                        Keys.of(evicted.expiryMillis(), session.session())),
+                                session.clientId().getBytes(StandardCharsets.UTF_8)));
     }
 
     public RowChange row(EvictedRow evicted) {

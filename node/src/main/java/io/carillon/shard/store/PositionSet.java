@@ -20,6 +20,10 @@ final class PositionSet {
         return ends.isEmpty();
     }
 
+    int rangeCount() {
+        return ends.size();
+    }
+
     boolean contains(long place) {
         Map.Entry<Long, Long> range = ends.isEmpty() ? null : ends.floorEntry(place);
         return range != null && place < range.getValue();

@@ -2,6 +2,7 @@ package io.carillon.shard.store;
 
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkHead;
+import io.carillon.record.ExpiryMark;
 import io.carillon.record.QueueState;
 import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord.Advance;
@@ -66,9 +67,13 @@ final class SessionQueue {
     /** Null until a message is withheld. */
     @Nullable WithheldRows withheld;
 
+    /** The mark in the progress row; see {@link ExpiryMarks}. */
+    @Nullable ExpiryMark expiry;
+
     SessionQueue(long session, QueueState state) {
         this.session = session;
         this.head = state.head();
+        this.expiry = state.expiry();
         this.beyond = PositionSet.of(state.doneBeyond());
         this.released = PositionSet.of(state.released());
     }
@@ -96,6 +101,11 @@ final class SessionQueue {
     /** The last unfinished position before {@link #doneEnd}, or -1. */
     long lastGap() {
         return beyond.isEmpty() ? -1 : beyond.lastRange() - 1;
+    }
+
+    /** The number of finished ranges beyond the head, which the progress row lists. */
+    int holes() {
+        return beyond.rangeCount();
     }
 
     boolean isDone(long seq) {
@@ -215,7 +225,7 @@ final class SessionQueue {
         removed.add(row);
     }
 
-    void withheldChanged() {
+    void stateChanged() {
         advanced = true;
     }
 
@@ -246,7 +256,8 @@ final class SessionQueue {
                         head,
                         beyond.ranges(),
                         released.ranges(),
-                        withheld == null || withheld.isEmpty() ? null : withheld.state()),
+                        withheld == null || withheld.isEmpty() ? null : withheld.state(),
+                        expiry),
                 gone);
     }
 }

@@ -38,11 +38,15 @@ public final class StoredQueues implements QueueStore {
     private static final long RECORD_BYTES_MAX = 256 * 1024;
     private static final int RECORD_ENTRIES_MAX = 16_384;
 
+    private static final int SIZE_SAMPLES = 16;
+
     private final StoreView store;
     private final Journal journal;
     private final Blocks blocks;
     private final QueueCounters counters;
     private final Map<Long, SessionQueue> sessions = new HashMap<>();
+
+    private final ExpiryMarks expiries = new ExpiryMarks(this::of, this::changeState);
 
     // What this turn changes.
     private final Supplier<ShardRecord> turnRecord = this::take;
@@ -205,6 +209,18 @@ public final class StoredQueues implements QueueStore {
     public void add(long session, Queued queued) {
         counters.entered.increment();
         put(session, queued);
+        expiries.add(session, queued);
+    }
+
+    public ExpiryMarks expiries() {
+        return expiries;
+    }
+
+    /** Entries below this position can be read and removed without closing the open record. */
+    public long readableEnd(long session, long committedSeq) {
+        SessionQueue queue = of(session);
+        queue.unreadableFrom = Math.max(queue.unreadableFrom, committedSeq);
+        return queue.lastRecord > readable ? queue.unreadableFrom : Long.MAX_VALUE;
     }
 
     /** Uses up a position without queueing a message: the entries of a chunk are consecutive. */
@@ -257,18 +273,16 @@ public final class StoredQueues implements QueueStore {
             queue.withheld = withheldRows(queue, WithheldState.NONE);
         }
         withheldChunks.add(queue.withheld.add(entry));
+        expiries.add(session, entry);
     }
 
     private WithheldRows withheldRows(SessionQueue queue, WithheldState state) {
-        return new WithheldRows(
-                store,
-                journal,
-                queue,
-                state,
-                () -> {
-                    change(queue);
-                    queue.withheldChanged();
-                });
+        return new WithheldRows(store, journal, queue, state, () -> changeState(queue));
+    }
+
+    private void changeState(SessionQueue queue) {
+        change(queue);
+        queue.stateChanged();
     }
 
     private void finish(SessionQueue queue, long seq) {
@@ -303,6 +317,7 @@ public final class StoredQueues implements QueueStore {
 
     /** The session is gone. */
     public void forget(long session) {
+        expiries.forget(session);
         sessions.remove(session);
     }
 
@@ -405,6 +420,27 @@ public final class StoredQueues implements QueueStore {
                 queue.left(0, last.end()));
     }
 
+    /** Removed entries may have had any size, so a queue that has lost many is sampled. */
+    @Override
+    public long loaded(long session, Queued first, boolean sent, End end) {
+        if (!sent) {
+            expiries.infer(session, first, end.seq());
+        }
+        if (end.seq() - first.seq() - end.messages() <= end.messages() / SIZE_SAMPLES) {
+            return QueueStore.super.loaded(session, first, sent, end);
+        }
+        SessionQueue queue = of(session);
+        double average =
+                ChunkCursor.sample(queue, end.messages(), SIZE_SAMPLES).stream()
+                        .flatMap(seq -> readChunks(queue, seq, seq + 1, 1, 1).stream())
+                        .mapToInt(Queued::bytes)
+                        .average()
+                        .orElse(0);
+        // One large sample must not count for more than was ever queued.
+        return Math.min(
+                Math.round(average * end.messages()), end.bytesEver() - first.bytesBefore());
+    }
+
     @Override
     public long placeBehind(long session, int count) {
         SessionQueue queue = of(session);
@@ -432,7 +468,10 @@ public final class StoredQueues implements QueueStore {
         }
         QueueState state = load(store, session);
         SessionQueue queue = new SessionQueue(session, state);
-        if (state.withheld() != null) {
+        if (state.expiry() != null) {
+            expiries.restore(session, state.expiry());
+        }
+        if (state.withheld() != null && !state.withheld().equals(WithheldState.NONE)) {
             queue.withheld = withheldRows(queue, state.withheld());
         }
         sessions.put(session, queue);

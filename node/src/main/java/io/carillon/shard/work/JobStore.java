@@ -75,6 +75,12 @@ final class JobStore {
         outbox(queue).removedBelow(oldest == null ? readSeq : oldest.entry.seq());
     }
 
+    /** False if the message was already read. */
+    boolean withdrawUnread(long seq) {
+        tail.dropBelow(seq + 1);
+        return seq >= readSeq;
+    }
+
     boolean isPurged(Job job) {
         return job.entry.seq() < outbox(queue).oldestSeq();
     }

@@ -23,14 +23,18 @@ final class QueueTail {
 
     /** Removes the consecutive entries that begin exactly at {@code fromSeq}, and earlier ones. */
     List<Queued> poll(long fromSeq, long endSeq) {
-        while (!entries.isEmpty() && entries.element().seq() < fromSeq) {
-            removeFirst();
-        }
+        dropBelow(fromSeq);
         List<Queued> page = new ArrayList<>();
         for (long seq = fromSeq; seq < endSeq && beginsAt(seq); seq++) {
             page.add(removeFirst());
         }
         return page;
+    }
+
+    void dropBelow(long seq) {
+        while (!entries.isEmpty() && entries.element().seq() < seq) {
+            removeFirst();
+        }
     }
 
     private boolean beginsAt(long seq) {

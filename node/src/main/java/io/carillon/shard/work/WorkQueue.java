@@ -203,6 +203,15 @@ final class WorkQueue implements JobDispatcher {
         return skipped;
     }
 
+    @Override
+    public boolean withdraw(long seq) {
+        Job job = waiting.remove(seq);
+        if (job != null) {
+            forget(job);
+        }
+        return job != null || store.withdrawUnread(seq);
+    }
+
     private void storeDeadLetters() {
         int before = dead.size();
         while (!dead.isEmpty() && store.deadLetter(dead.element())) {

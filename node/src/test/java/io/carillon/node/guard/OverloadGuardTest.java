@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.guard.OverloadGuard.Relief;
+import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -76,5 +77,25 @@ final class OverloadGuardTest {
         delayMillis = 60_000;
         heapPercent = 100;
         assertAfter(guard, 10, Relief.NONE);
+    }
+
+    @Test
+    void clientsAreAcceptedAsSoonAsABlockedLoopRunsAgain() {
+        OverloadGuard guard = guard(5_000, 90);
+        for (delayMillis = 0; delayMillis < 10_000; delayMillis += 1_000) {
+            guard.check();
+        }
+        assertAfter(guard, 2, Relief.PAUSING_PUBLISHERS);
+        delayMillis = 1;
+        assertAfter(guard, 1, Relief.NONE);
+    }
+
+    @Test
+    void heapThatWasFreedSinceTheLastOldCollectionDoesNotCount() {
+        MemoryUsage full = new MemoryUsage(0, 95, 100, 100);
+        MemoryUsage low = new MemoryUsage(0, 30, 100, 100);
+        assertEquals(30, HeapPressure.percent(full, low));
+        assertEquals(30, HeapPressure.percent(low, full));
+        assertEquals(95, HeapPressure.percent(full, full));
     }
 }
