@@ -66,7 +66,7 @@ class RowsFuzzTest {
                                                 seed(SESSION, Rows.encode(each)),
                                                 seed(
                                                         EVICTED,
-                                                        new EvictedRow(each, true, 1, 2, 3)
+                                                        new EvictedRow(each, true, 1, 2, 3, 4)
                                                                 .encode()))),
                 Stream.of(
                         seed(
@@ -131,7 +131,8 @@ class RowsFuzzTest {
                                                 9,
                                                 new long[0],
                                                 new long[0],
-                                                new WithheldState(2, 40, 3, 8, 1, Map.of(3L, 4))))),
+                                                new WithheldState(2, 40, 3, 8, 1, Map.of(3L, 4)),
+                                                ExpiryMark.of(5, 9_000).plus(9, 1)))),
                         seed(
                                 QUEUE,
                                 ChunkRows.encode(
