@@ -17,6 +17,10 @@ final class TransientQueue {
         this.drops = drops;
     }
 
+    QueueLimits limits() {
+        return limits;
+    }
+
     int size() {
         return waiting == null ? 0 : waiting.size();
     }

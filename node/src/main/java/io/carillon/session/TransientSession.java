@@ -98,6 +98,10 @@ public final class TransientSession {
         return List.copyOf(subscriptions.values());
     }
 
+    public QueueLimits limits() {
+        return outbox.limits();
+    }
+
     /** How many messages may be in flight at least. */
     public int windowSize() {
         return windowSize;

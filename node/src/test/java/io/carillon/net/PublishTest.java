@@ -557,11 +557,11 @@ final class PublishTest {
         writer.send(publish("a", "1", QoS.AT_MOST_ONCE, 0));
         assertTrue(writer.channel().config().isAutoRead());
         writer.send(publish("a", "1".repeat(500), QoS.AT_MOST_ONCE, 0));
-        writer.send(new Pingreq()).expectNothing();
+        writer.send(publish("a", "3", QoS.AT_LEAST_ONCE, 1)).expectNothing();
         broker.pass(3_000);
         writer.expectNothing();
         broker.pass(3_000);
-        writer.expect(io.carillon.mqtt.packet.Pingresp.class);
+        writer.expect(Puback.class);
     }
 
     /** [MQTT-3.3.1-3] [MQTT3-3.3.1-3] the DUP of one hop is not that of the next. */
@@ -605,12 +605,12 @@ final class PublishTest {
         TestClient writer = broker.open().in(MqttVersion.V5, "w");
         writer.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
         writer.send(publish("a", "2", QoS.AT_LEAST_ONCE, 2));
-        broker.memory.queued(1 << 20);
+        broker.memory.queued(0, 2 << 20);
         writer.send(publish("a", "3", QoS.AT_LEAST_ONCE, 3));
         assertEquals(1, broker.count(NetCount.DROPPED_QUEUE_FULL));
         reader.expect(publish("a", "1", QoS.AT_LEAST_ONCE, 1)).send(new Puback(1));
         reader.expect(publish("a", "2", QoS.AT_LEAST_ONCE, 2));
-        broker.memory.queued(-(1 << 20));
+        broker.memory.queued(2 << 20, 0);
         writer.send(publish("a", "4", QoS.AT_LEAST_ONCE, 4));
         reader.lose();
         assertFalse(broker.memory.queuesFull());

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.QueueGap;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.state.DurableSubscriber;
 import java.time.Instant;
 
 /** The way of a message out of a session: through its queue and window to a client that reads. */
@@ -89,7 +90,7 @@ final class QueueWalk {
                     "Free space on that disk, or lower storage.diskFreeMin; see the node's log");
             return false;
         }
-        if (session.queue().withheld() > 0) {
+        if (session.queue().withheld() > 0 && !session.full()) {
             steps.changes(
                     QUEUE,
                     "%s are queued for %s; %,d of them are withheld because the ACL denied them, and are dropped first when the queue is full"
@@ -108,6 +109,14 @@ final class QueueWalk {
             return true;
         }
         String full = "the queue of " + client + " is full (" + fill() + ")";
+        if (!(session.subscriber() instanceof DurableSubscriber)
+                && !session.limits().overflow().dropConfigured()) {
+            steps.stops(
+                    QUEUE,
+                    full + ": the client would be disconnected",
+                    "Give the client a persistent session, or add consumers with a shared subscription");
+            return false;
+        }
         if (session.limits().overflow().slow()) {
             steps.stops(
                     QUEUE,

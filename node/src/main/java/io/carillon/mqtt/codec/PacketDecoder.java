@@ -125,8 +125,7 @@ public final class PacketDecoder {
         Packet packet = decodeBody(type);
         checkLength(type);
         in.position(start + neededBytes);
-        hasHeader = false;
-        neededBytes = HEADER_BYTES_MIN;
+        forgetHeader();
         return packet;
     }
 
@@ -139,6 +138,25 @@ public final class PacketDecoder {
             in.readerIndex(in.writerIndex() - view.remaining());
             forgetBuffer();
         }
+    }
+
+    /**
+     * Decodes a whole packet out of turn. It must not be a PUBLISH, whose topic alias depends on
+     * the order.
+     */
+    public @Nullable Packet decodeAhead(ByteBuffer packet) throws MalformedPacket {
+        forgetHeader();
+        try {
+            return decode(packet);
+        } finally {
+            forgetHeader();
+            forgetBuffer();
+        }
+    }
+
+    private void forgetHeader() {
+        hasHeader = false;
+        neededBytes = HEADER_BYTES_MIN;
     }
 
     /** Lets go of the buffer of the last packet, which is kept for the next one until then. */

@@ -325,6 +325,11 @@ public final class ConnectedStage implements Stage {
                 || broker.router().congested();
     }
 
+    @Override
+    public int keepAliveSeconds() {
+        return keepAlive == null ? 0 : keepAlive.seconds();
+    }
+
     private void silent() {
         connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
         connection.close(
@@ -496,7 +501,7 @@ public final class ConnectedStage implements Stage {
                 client.version(),
                 ConnectionDetails.tls(connection.channel()),
                 sinceMillis,
-                keepAlive == null ? 0 : keepAlive.seconds(),
+                keepAliveSeconds(),
                 receiveMaximum,
                 ConnectionDetails.traffic(connection),
                 ConnectionDetails.paused(connection),

@@ -45,6 +45,9 @@ public final class ClientConnection implements Watcher.Party {
     /** Of a packet that is not whole; with less a client does no harm. */
     private static final int UNFINISHED_FREE_BYTES = 8 << 10;
 
+    /** What was read ahead is handled in turns of this size, each of which may pause it again. */
+    private static final int TURN_BYTES = 64 << 10;
+
     private static final AtomicIntegerFieldUpdater<ClientConnection> TOLD_TO_CLOSE =
             AtomicIntegerFieldUpdater.newUpdater(ClientConnection.class, "toldToClose");
 
@@ -58,6 +61,7 @@ public final class ClientConnection implements Watcher.Party {
     private final ReadGate gate;
     private final Broker broker;
     private @Nullable SlowReader slowReader;
+    private @Nullable Lookahead lookahead;
     private Stage stage;
     private @Nullable DropHistory dropHistory;
     private @Nullable Packet putBack;
@@ -237,12 +241,20 @@ public final class ClientConnection implements Watcher.Party {
         }
         processing = true;
         try {
+            int turnEnd = lookahead == null ? 0 : input.bytes() - TURN_BYTES;
             while (!closed && gate.isOpen()) {
                 Packet packet = nextPacket();
                 if (packet == null) {
                     break;
                 }
                 stage.packet(packet);
+                if (turnEnd > 0 && input.bytes() < turnEnd && !closed) {
+                    turnEnd = input.bytes() - TURN_BYTES;
+                    stage.turnEnded();
+                }
+            }
+            if (isPaused() && lookahead().paused()) {
+                handleUrgent();
             }
         } catch (MalformedPacket e) { // [MQTT-3.1.4-1] [MQTT3-3.1.4-1]
             closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
@@ -256,7 +268,7 @@ public final class ClientConnection implements Watcher.Party {
                 input.clear();
             } else {
                 input.trim();
-                if (!gate.isOpen() && !input.isEmpty()) {
+                if (gate.isShutFor(ReadGate.Reason.CONNECTING) && !input.isEmpty()) {
                     gate.stopReading();
                 }
             }
@@ -267,13 +279,37 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
+    private boolean isPaused() {
+        return !gate.isOpen() && !closed && !gate.isShutFor(ReadGate.Reason.CONNECTING);
+    }
+
+    private Lookahead lookahead() {
+        if (lookahead == null) {
+            lookahead = new Lookahead(this, input, stage.keepAliveSeconds());
+        }
+        return lookahead;
+    }
+
+    private void handleUrgent() {
+        Packet packet;
+        while (!closed && (packet = observed(input.nextUrgent())) != null) {
+            stage.packet(packet);
+        }
+        if (gate.isOpen()) {
+            deliveryLoop.post(this::resume);
+        }
+    }
+
     private @Nullable Packet nextPacket() throws MalformedPacket {
         Packet packet = putBack;
         if (packet != null) {
             putBack = null;
             return packet;
         }
-        packet = input.next();
+        return observed(input.next());
+    }
+
+    private @Nullable Packet observed(@Nullable Packet packet) {
         if (packet != null) {
             deliveryLoop.received().add(packet);
             Watcher watcher = deliveryLoop.watcher();
@@ -316,6 +352,12 @@ public final class ClientConnection implements Watcher.Party {
     public void turnEnded() {
         if (!closed) {
             stage.turnEnded();
+        }
+        if (isPaused()) { // perhaps since just now
+            process();
+            if (!closed) {
+                stage.turnEnded();
+            }
         }
     }
 
@@ -497,6 +539,9 @@ public final class ClientConnection implements Watcher.Party {
         deliveryLoop.counts().increment(NetCount.CONNECTIONS_CLOSED);
         if (slowReader != null) {
             slowReader.stop();
+        }
+        if (lookahead != null) {
+            lookahead.stop();
         }
         try {
             stage.ended(reason);

@@ -12,11 +12,17 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a client that are not decoded yet. At most a packet and what one turn reads; no
- * buffer where there are none.
+ * The bytes of a client that are not decoded yet. At most a packet and what one turn reads, or what
+ * {@link Lookahead} allows; no buffer where there are none.
  */
 @OnEventLoop
 final class Input {
+    /** A bit for each packet type that may overtake others: PUBACK, PUBREC, PUBCOMP and PINGREQ. */
+    private static final int URGENT = 1 << 4 | 1 << 5 | 1 << 7 | 1 << 12;
+
+    private static final int DISCONNECT = 14;
+    private static final int HEADER_BYTES_MAX = 5;
+
     private final PacketDecoder decoder;
     private @Nullable ByteBuf unread;
 
@@ -25,6 +31,9 @@ final class Input {
 
     /** What of it the loop's memory has been told. */
     private int told;
+
+    /** The urgent packets within so many of the unread bytes have been handled. */
+    private int scanned;
 
     Input(PacketDecoder decoder) {
         this.decoder = decoder;
@@ -44,7 +53,68 @@ final class Input {
         if (view == null && unread != null) {
             view = unread.nioBuffer();
         }
+        while (scanned > 0 && view != null) {
+            int start = view.position();
+            Packet packet = decoder.decode(view);
+            scanned -= view.position() - start;
+            if (!isUrgent(view.get(start))) {
+                return packet;
+            }
+        }
         return view == null ? null : decoder.decode(view);
+    }
+
+    /** The next PINGREQ or acknowledgement behind the packets that have to wait, or null. */
+    @Nullable Packet nextUrgent() {
+        closeView();
+        ByteBuf bytes = unread;
+        while (bytes != null) {
+            int start = bytes.readerIndex() + scanned;
+            int length = packetBytes(bytes, start);
+            if (length == 0 || bytes.getUnsignedByte(start) >> 4 == DISCONNECT) {
+                return null;
+            }
+            try {
+                Packet packet =
+                        isUrgent(bytes.getByte(start))
+                                ? decoder.decodeAhead(bytes.nioBuffer(start, length))
+                                : null;
+                scanned += length;
+                if (packet != null) {
+                    return packet;
+                }
+            } catch (MalformedPacket _) {
+                return null; // reported in its turn, after the packets before it
+            }
+        }
+        return null;
+    }
+
+    private static boolean isUrgent(byte first) {
+        return (URGENT >> (first >> 4 & 0xF) & 1) != 0;
+    }
+
+    /** 0 unless the packet is whole. */
+    private static int packetBytes(ByteBuf bytes, int start) {
+        int available = bytes.writerIndex() - start;
+        int body = 0;
+        for (int i = 1; i < Math.min(available, HEADER_BYTES_MAX); i++) {
+            byte digit = bytes.getByte(start + i);
+            body |= (digit & 0x7F) << 7 * (i - 1);
+            if (digit >= 0) {
+                return i + 1 + body <= available ? i + 1 + body : 0;
+            }
+        }
+        return 0;
+    }
+
+    int bytes() {
+        return view != null ? view.remaining() : unread == null ? 0 : unread.readableBytes();
+    }
+
+    /** What its buffer takes. */
+    int capacity() {
+        return unread == null ? 0 : unread.capacity();
     }
 
     /** Comes before any use of the buffer, which may move or free the memory of its view. */

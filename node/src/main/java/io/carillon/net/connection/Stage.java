@@ -15,6 +15,11 @@ public interface Stage {
     /** A packet has come. */
     void packet(Packet packet);
 
+    /** 0 if there is none, or none yet. */
+    default int keepAliveSeconds() {
+        return 0;
+    }
+
     /** No more packets in this turn. */
     void turnEnded();
 

@@ -29,6 +29,8 @@ public final class LoopMemory {
     private final long unfinishedBytesMax;
     private long queuedBytes;
     private long unfinishedBytes;
+    private long lookaheadBytes;
+    private int queues;
     private volatile boolean tight;
 
     /**
@@ -55,9 +57,29 @@ public final class LoopMemory {
                 unfinished);
     }
 
-    /** The queue of a session has grown, or shrunk, by that. */
-    public void queued(long bytes) {
-        queuedBytes += bytes;
+    /** The queue of a session has changed its size in bytes. */
+    public void queued(long before, long after) {
+        queuedBytes += after - before;
+        queues += Long.signum(after) - Long.signum(before);
+    }
+
+    /**
+     * Whether a queue of that size must give way. Those below the average get a quarter more
+     * memory.
+     */
+    public boolean exceeds(long queueBytes) {
+        return queuesFull()
+                && (queueBytes * queues >= queuedBytes
+                        || queuedBytes - queuedBytesMax > queuedBytesMax / 4);
+    }
+
+    /** The input of paused clients takes so many bytes more, or less. */
+    public void lookahead(long bytes) {
+        lookaheadBytes += bytes;
+    }
+
+    public boolean lookaheadFull() {
+        return tight || lookaheadBytes > unfinishedBytesMax / 2;
     }
 
     /** Packets of which not all has come take so many bytes more, or less. */

@@ -3,8 +3,8 @@ package io.carillon.net.loop;
 import io.netty.channel.Channel;
 
 /**
- * Stops and starts reading from a client. It is open while no reason keeps it shut; what was read
- * already waits, at most what two reads bring. On the event loop.
+ * Stops and starts reading from a client. It is open while no reason keeps it shut. On the event
+ * loop.
  */
 public final class ReadGate {
     /** A reason why the next packet has to wait. */
@@ -66,9 +66,14 @@ public final class ReadGate {
 
     /** Bytes wait behind the gate: more of them should not be read. */
     public void stopReading() {
-        if (reading) {
-            reading = false;
-            channel.config().setAutoRead(false);
+        readAhead(false);
+    }
+
+    /** Whether bytes are read although the gate is shut. */
+    public void readAhead(boolean wanted) {
+        if (reading != wanted) {
+            reading = wanted;
+            channel.config().setAutoRead(wanted);
         }
     }
 

@@ -5,6 +5,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -149,7 +150,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 || session.waiting() == 0) {
             return false;
         }
-        QueueLimits limits = broker.limits().queue().of(Client.principal(identity));
+        QueueLimits limits = session.limits();
         if (isMemoryFull()
                 || session.waiting() >= Math.min(HANDOVER_MESSAGES_MAX, limits.messagesMax() / 2)
                 || session.waitingBytes() + publication.message().bytes()
@@ -159,12 +160,22 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return crowded;
     }
 
+    /** From half of a limit on, until it is down to a quarter. */
+    private boolean isShortOfRoom() {
+        int part = stalled ? 4 : 2;
+        return session.waiting() > 0
+                && (isMemoryFull()
+                        || session.waiting() >= session.limits().messagesMax() / part
+                        || session.waitingBytes() >= session.limits().bytesMax() / part);
+    }
+
     private void updateStalled() {
         if (crowded && session.waiting() == 0) {
             crowded = false;
         }
         boolean now =
                 denied
+                        || isShortOfRoom()
                         || broker.features()
                                 .shards()
                                 .shared()
@@ -233,6 +244,11 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private DropListener.@Nullable Cause send(
             Message message, QoS qos, boolean retain, int[] identifiers, @Nullable Share share) {
         if (qos.acknowledged()) {
+            if (!session.limits().overflow().dropConfigured()
+                    && (isMemoryFull() || session.isFullFor(message.bytes()))) {
+                overflow(message, qos, share);
+                return null;
+            }
             if (isMemoryFull()) {
                 dropped(message, qos, DropListener.Cause.QUEUE_FULL);
                 return DropListener.Cause.QUEUE_FULL;
@@ -258,11 +274,23 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return obstacle;
     }
 
-    /**
-     * True while the clients of this loop hold too much: only who has nothing waiting gets more.
-     */
+    /** Disconnects the client, which would not notice a gap otherwise. */
+    private void overflow(Message message, QoS qos, @Nullable Share share) {
+        connection.count(NetCount.SLOW_READERS_DISCONNECTED);
+        connection.close(
+                ReasonCode.QUOTA_EXCEEDED,
+                "slow consumer: its queue in memory is full with %d messages; use a persistent session"
+                        .formatted(session.waiting()));
+        if (share != null && broker.topics().hasMembers(share.filter())) {
+            reassign(message, share);
+        } else {
+            dropped(message, qos, DropListener.Cause.QUEUE_FULL);
+        }
+    }
+
+    /** True while the clients of this loop hold too much, and this one is among the largest. */
     private boolean isMemoryFull() {
-        return connection.deliveryLoop().memory().queuesFull() && session.waiting() > 0;
+        return session.waiting() > 0 && connection.deliveryLoop().memory().exceeds(accountedBytes);
     }
 
     /** Sends a QoS 0 message, or says why not. */
@@ -336,7 +364,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     private void account() {
         long waiting = session.waitingBytes();
-        connection.deliveryLoop().memory().queued(waiting - accountedBytes);
+        connection.deliveryLoop().memory().queued(accountedBytes, waiting);
         accountedBytes = waiting;
         int inFlight = session.inFlight();
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
@@ -369,7 +397,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     /** False if queueing the message would drop it or another one, and waiting would avoid that. */
     boolean hasRoomFor(Message message) {
-        return session.waiting() == 0 || !session.isFullFor(message.bytes());
+        return session.waiting() == 0 || !(isMemoryFull() || session.isFullFor(message.bytes()));
     }
 
     boolean subscribed(String filter) {

@@ -257,12 +257,27 @@ final class PublishDispatcherTest {
     }
 
     @Test
-    void qos0IsNotKept() {
+    void aRetainedQos0MessageIsKeptUntilItIsStored() {
         publish(QoS.AT_MOST_ONCE, "1");
+        List<String> done = new ArrayList<>();
+        dispatcher.retainedInFlight().whenDone(() -> done.add("stored"));
+        lead(B);
+        assertEquals(1, sent().size());
+        assertEquals(List.of(), done);
+    }
+
+    private void sendQos0(String payload) {
+        dispatcher.delay(publication(QoS.AT_MOST_ONCE, payload, false), null);
+        loop.runUntilIdle();
+    }
+
+    @Test
+    void qos0IsNotKept() {
+        sendQos0("1");
         assertEquals(1, dispatcher.dropped());
         assertEquals(DropRecord.Reason.NO_LEADER, lost().getFirst().reason());
         lead(B);
-        publish(QoS.AT_MOST_ONCE, "2");
+        sendQos0("2");
         assertEquals(List.of(), sent());
         assertEquals(0, part(peers.toldOnce.getFirst()).number());
         assertEquals(0, dispatcher.unansweredBytes());

@@ -1,0 +1,111 @@
+package io.carillon.net.connection;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.net.loop.Timeouts;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps a paused connection alive: reads ahead, so that its PINGREQs and acknowledgements can
+ * overtake the packets that wait. A client that receives no messages is read only now and then,
+ * which costs less.
+ */
+@OnEventLoop
+final class Lookahead extends Timeouts.Entry {
+    /** About what the socket buffers of both ends hold. */
+    private static final int BYTES_MAX = 8 << 20;
+
+    private static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final Pingresp PINGRESP = new Pingresp();
+
+    private final ClientConnection connection;
+    private final Input input;
+    private final long intervalNanos;
+    private final boolean pings;
+    private long dueNanos;
+    private int accountedBytes;
+    private boolean ticking;
+    private boolean pausedSinceTick;
+    private boolean polling;
+    private boolean exhausted;
+
+    Lookahead(ClientConnection connection, Input input, int keepAliveSeconds) {
+        this.connection = connection;
+        this.input = input;
+        this.pings = keepAliveSeconds > 0;
+        this.intervalNanos =
+                pings
+                        ? Math.min(
+                                INTERVAL_NANOS_MAX, TimeUnit.SECONDS.toNanos(keepAliveSeconds) / 4)
+                        : INTERVAL_NANOS_MAX;
+    }
+
+    /** The connection is paused. Returns whether urgent packets are to be handled now. */
+    boolean paused() {
+        pausedSinceTick = true;
+        if (!ticking) {
+            ticking = true;
+            dueNanos = nowNanos() + intervalNanos;
+            connection.deliveryLoop().timeouts().set(this, 0);
+        }
+        boolean active = polling || connection.messagesOut() > 0;
+        account(input.capacity());
+        boolean hasRoom =
+                input.isEmpty()
+                        || input.bytes() < BYTES_MAX
+                                && !connection.deliveryLoop().memory().lookaheadFull();
+        exhausted |= !hasRoom;
+        if (active && hasRoom && isStream()) {
+            connection.gate().readAhead(true);
+        } else if (!input.isEmpty()) {
+            connection.gate().stopReading();
+        }
+        return active;
+    }
+
+    /**
+     * The MQTT-SN gateway passes acknowledgements on anyway, and takes reading as room to publish.
+     */
+    private boolean isStream() {
+        return switch (connection.listener().transport()) {
+            case TCP, TLS, WEBSOCKET, SECURE_WEBSOCKET, IN_PROCESS -> true;
+            case UDP, DTLS -> false;
+        };
+    }
+
+    @Override
+    protected void timedOut() {
+        if (!pausedSinceTick && connection.gate().isOpen()) {
+            stop();
+            return;
+        }
+        pausedSinceTick = false;
+        polling = nowNanos() - dueNanos >= 0;
+        if (polling) {
+            dueNanos = nowNanos() + intervalNanos;
+            if (exhausted && pings && !connection.out().congested()) {
+                connection.write(PINGRESP); // a PINGREQ may be behind what can't be read yet
+            }
+            exhausted = false;
+        }
+        connection.deliveryLoop().timeouts().set(this, 0);
+        connection.turnEnded();
+    }
+
+    void stop() {
+        connection.deliveryLoop().timeouts().clear(this);
+        ticking = false;
+        polling = false;
+        exhausted = false;
+        account(0);
+    }
+
+    private void account(int bytes) {
+        connection.deliveryLoop().memory().lookahead(bytes - accountedBytes);
+        accountedBytes = bytes;
+    }
+
+    private long nowNanos() {
+        return connection.deliveryLoop().loop().ticker().nanoTime();
+    }
+}
