@@ -141,8 +141,8 @@ final class Contract {
         for (int number = 0; number < messages.size(); number++) {
             int max = entry.qos == QoS.EXACTLY_ONCE ? 1 : messages.get(number).transmissions;
             if (!entry.qos.acknowledged() && cell.retains() && condition.interrupts()) {
-                max++; // the end of a recent subscription's replay is stored lazily, so it may run
-                // again
+                // The end of a new subscription's replay is stored lazily, so it may run again.
+                max++;
             }
             int copies = received.copiesOf(number);
             assertTrue(

@@ -83,7 +83,9 @@ class PublishMatrixTest {
                 || diagonal % Condition.values().length == 0
                 || (cell.condition() == Condition.FULL_AND_LEADER_CHANGE
                         && (cell.entry().movesStoredMessages()
-                                || cell.receiver().overflow == Receiver.Overflow.REJECT));
+                                || cell.receiver() == Receiver.WORK_QUEUE
+                                || cell.entry() == Entry.MQTT5_QOS1
+                                || cell.entry() == Entry.MQTT311_QOS2));
     }
 
     private static void run(Cell cell, long seed) {

@@ -31,8 +31,8 @@ final class Scenario {
 
     void run() {
         source.prepare(destination);
-        fixture.run(
-                200); // or the replay for a new subscription may add a copy of a retained message
+        // A replay that is still running could add a copy of a retained message.
+        fixture.run(200);
         fixture.trace(condition, "begins");
         beginCondition();
         publish();
