@@ -16,7 +16,7 @@
 
   <properties>
     <!-- picocli sets the fields of commands. -->
-    <errorprone.moduleOptions>-XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.ParentCommand,picocli.CommandLine.Parameters,picocli.CommandLine.Option,picocli.CommandLine.Mixin</errorprone.moduleOptions>
+    <errorprone.moduleOptions>-XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.ParentCommand,picocli.CommandLine.Parameters,picocli.CommandLine.Option,picocli.CommandLine.Mixin,picocli.CommandLine.Spec</errorprone.moduleOptions>
   </properties>
 
   <dependencies>
