@@ -16,8 +16,8 @@ enum Failure {
     static Failure ofAcknowledgement(ReasonCode reason, boolean fromCarillon) {
         return switch (reason) {
             case NOT_AUTHORIZED, TOPIC_NAME_INVALID, PAYLOAD_FORMAT_INVALID -> FINAL;
-            // From Carillon: a full subscriber dropped it, and the others would get each retry.
-            case QUOTA_EXCEEDED -> fromCarillon ? FINAL : UNCLEAR;
+            // Other subscribers may have it, and would get each retry.
+            case QUOTA_EXCEEDED -> FINAL;
             default -> fromCarillon ? TEMPORARY : UNCLEAR;
         };
     }

@@ -165,7 +165,7 @@ final class BridgeDirectionTest {
             direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, id));
         }
         for (int round = 0; round < 50; round++) {
-            answerAll(ReasonCode.QUOTA_EXCEEDED);
+            answerAll(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
             timers.removeFirst().run();
         }
         assertEquals(List.of(), from.sent());
