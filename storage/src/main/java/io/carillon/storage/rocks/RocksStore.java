@@ -343,10 +343,12 @@ public final class RocksStore implements Store {
     }
 
     void resize(long fileBytes, boolean isShort) {
-        shortOfSpace = isShort;
+
         maintain(
                 open -> {
+                    shortOfSpace = false; // its limits suit only small files
                     tuning.resize(open, fileBytes);
+                    shortOfSpace = isShort;
                     return true;
                 });
     }

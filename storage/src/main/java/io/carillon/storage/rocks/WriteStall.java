@@ -13,6 +13,9 @@ final class WriteStall {
     /** Half of RocksDB's soft limit. */
     private static final long PENDING_BYTES_MAX = 32L << 30;
 
+    /** One and a half times the size of that level on a disk that is short of space. */
+    private static final long BASE_LEVEL_BYTES_MAX = 48L << 20;
+
     private static final long CHECK_BYTES = 1 << 20;
     private static final long CHECK_NANOS = 10_000_000;
 
@@ -43,26 +46,45 @@ final class WriteStall {
     void check(OpenDb db, boolean shortOfSpace) throws RocksDBException {
         uncheckedBytes.set(0);
         checkedNanos = System.nanoTime();
-        // A compaction of level 0 needs free space for all its files.
+
         stalled =
-                isBehind(db, shortOfSpace ? LEVEL0_FILES_MAX / 2 : LEVEL0_FILES_MAX)
+                isBehind(db, shortOfSpace)
                         && db.rocks().getLongProperty("rocksdb.background-errors") == 0;
     }
 
-    private boolean isBehind(OpenDb db, int level0FilesMax) throws RocksDBException {
+    private boolean isBehind(OpenDb db, boolean shortOfSpace) throws RocksDBException {
         RocksDB rocks = db.rocks();
         boolean memoryFull =
                 rocks.getAggregatedLongProperty(RocksFigure.MEMORY_BYTES.property())
                         >= memoryBytesMax;
         for (ColumnFamilyHandle space : db.handles()) {
+            int level0Files =
+                    Integer.parseInt(rocks.getProperty(space, "rocksdb.num-files-at-level0"));
             if (rocks.getLongProperty(space, "rocksdb.num-immutable-mem-table")
                             >= (memoryFull ? 1 : UNFLUSHED_MAX)
-                    || Integer.parseInt(rocks.getProperty(space, "rocksdb.num-files-at-level0"))
-                            >= level0FilesMax) {
+                    || level0Files >= LEVEL0_FILES_MAX
+                    || (shortOfSpace
+                            && (level0Files >= LEVEL0_FILES_MAX / 2
+                                    || isBaseLevelOverfull(rocks, space)))) {
                 return true;
             }
         }
         return rocks.getAggregatedLongProperty(RocksFigure.PENDING_COMPACTION_BYTES.property())
                 >= PENDING_BYTES_MAX;
+    }
+
+    /**
+     * A compaction of level 0 needs free space for that level and the next, the base level. Under
+     * steady writes RocksDB repeats it instead of draining the base level, which then keeps
+     * growing.
+     */
+    private static boolean isBaseLevelOverfull(RocksDB rocks, ColumnFamilyHandle space)
+            throws RocksDBException {
+        if (rocks.getLongProperty(space, RocksFigure.PENDING_COMPACTION_BYTES.property()) == 0) {
+            return false;
+        }
+        int base = (int) rocks.getLongProperty(space, "rocksdb.base-level");
+        return rocks.getColumnFamilyMetaData(space).levels().get(base).size()
+                > BASE_LEVEL_BYTES_MAX;
     }
 }
