@@ -6,6 +6,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.DropRecord;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
@@ -188,7 +189,7 @@ final class PublishIntake {
         arrival.isNew = true;
         if (unstored && !publication.keepsItsNumber()) {
             boolean dropped = rejections.contains(sequence, Rejections.dropped(via));
-            arrival.done(dropped ? RetainedStore.FULL : REJECTED_BEFORE);
+            arrival.done(dropped ? RetainedStore.FULL : rejectedBefore(sequence, via));
         } else if (blocked) {
             queues.refuse(publication, arrival.targets, arrival);
         } else {
@@ -197,6 +198,13 @@ final class PublishIntake {
                 rejections.set(sequence, Rejections.unstored(via), false);
             }
         }
+    }
+
+    private PublishOutcome rejectedBefore(PublishSequence sequence, @Nullable String via) {
+        return via != null && rejections.contains(sequence, Rejections.memberFull(via))
+                ? Reason.SINK_FULL.because(
+                        DropRecord.shortened(via) + ": the queue of a member was full")
+                : REJECTED_BEFORE;
     }
 
     /** A former leader's copy is not marked as a repeat, and may arrive after its successor's. */
@@ -306,6 +314,11 @@ final class PublishIntake {
         private void record(PublishSequence sequence, PublishOutcome outcome) {
             try {
                 rejections.set(sequence, Rejections.unstored(via()), true);
+                if (purpose instanceof Purpose.Member(String group, long _)
+                        && outcome instanceof Rejected(Reason reason, _)
+                        && reason == Reason.SINK_FULL) {
+                    rejections.set(sequence, Rejections.memberFull(group), true);
+                }
                 if (outcome instanceof Dropped && !publication.keepsItsNumber()) {
                     rejections.set(sequence, Rejections.dropped(via()), true);
                 }

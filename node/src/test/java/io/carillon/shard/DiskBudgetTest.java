@@ -225,7 +225,7 @@ class DiskBudgetTest {
         assertEquals(10, publish("a", 0, 11));
         connect("strict-2").subscribe("$share/g/a", AT_LEAST_ONCE);
         assertEquals(1, publish("a", 11, 12));
-        assertEquals(0, publish("a", 10, 11));
+        assertEquals(ReasonCode.SERVER_BUSY, send("a", 10).outcome());
         assertEquals(range(11, 12), drain("strict-2"));
     }
 

@@ -121,8 +121,7 @@ class ReshardTest {
                         admin -> admin.state("laptop", TestNode.message("a", "")));
         node.run();
         assertEquals(90, state.join().gap().messages());
-        assertEquals(
-                3_000, state.join().gap().lastMillis() - state.join().gap().firstMillis(), 500);
+        assertEquals(3_000, state.join().gap().lastMillis() - state.join().gap().firstMillis());
 
         TestClient.durable(node, "laptop").endSession();
         node.advanceSeconds(10);

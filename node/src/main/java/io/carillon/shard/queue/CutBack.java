@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class CutBack implements NamedTask {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
-    private static final int SLICE_PAGES = 16;
+    private static final int SLICE_PAGES = 8;
     private static final int PAGE_ENTRIES = 1_024;
     private static final long PAGE_BYTES = 512 << 10;
     private static final long RETRY_MILLIS = 10;

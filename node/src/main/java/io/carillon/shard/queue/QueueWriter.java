@@ -5,6 +5,7 @@ import static io.carillon.shard.queue.PendingCommits.done;
 
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
@@ -62,7 +63,12 @@ public final class QueueWriter {
                 && member.subscriber() instanceof DurableSubscriber queue
                 && placement.rejects(publication, member, queue)) {
             // Recorded for the whole group, because a retry may choose another member.
-            done(receipt, PublishOutcome.Reason.SINK_FULL.because(Placement.isFull(queue)));
+            done(
+                    receipt,
+                    PublishOutcome.Reason.SINK_FULL.because(
+                            DropRecord.shortened(Objects.requireNonNull(sharedFilter(member)))
+                                    + ": "
+                                    + Placement.isFull(queue)));
         } else if (evicted.areAmong(targets)) {
             Set<String> broadcast = evicted.loadSubscribers(publication);
             Match loaded = shard.trie().matchLoaded(publication.message().topic());

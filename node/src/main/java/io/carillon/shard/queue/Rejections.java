@@ -48,6 +48,11 @@ public final class Rejections {
         return via == null ? UNSTORED : UNSTORED + via;
     }
 
+    /** Accompanies {@link #unstored} if the cause was a full protected member of that group. */
+    public static String memberFull(String group) {
+        return UNSTORED + PROTECTED + group;
+    }
+
     /** A full queue or the retained store dropped it by its policy. */
     public static String dropped(@Nullable String via) {
         return via == null ? DROPPED : DROPPED + via;

@@ -164,7 +164,7 @@ final class Contract {
             if (rejects && entry != Entry.MQTT_SN) {
                 assertTrue(
                         message.explanation.contains(
-                                cell.receiver().isProtected()
+                                cell.receiver().isProtected() && !cell.receiver().isShared()
                                         ? Fixture.RECEIVER
                                         : CellSettings.NAME),
                         "the error does not name the queue: " + message);

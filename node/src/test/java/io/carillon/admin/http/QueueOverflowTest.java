@@ -1,0 +1,87 @@
+package io.carillon.admin.http;
+
+import static io.carillon.mqtt.packet.QoS.AT_LEAST_ONCE;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.testing.UserClient;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The disk budget and protected classes, from the configuration to what operators see. */
+final class QueueOverflowTest extends AccessFixture {
+    @Test
+    void finalizeEnablesBorrowingAndACutBackLeavesAVisibleGap() throws Exception {
+        start("node.initialFeatureLevel=2", "storage.queueBudget=0", "storage.fsync=os");
+        subscribeAndLeave();
+        assertFalse(client().contains("\"mayBorrow\":true"));
+        command("(?s).*is now 3.*borrow from the disk budget.*", "cluster finalize");
+        assertTrue(client().contains("\"mayBorrow\":true"));
+
+        // 128 of these are the share.
+        Message message = Message.of(Topic.of("a"), new byte[(512 << 10) - 1]);
+        try (UserClient writer = connect(null, null)) {
+            for (int i = 0; i < 131; i++) {
+                writer.send(new Publish(message, AT_LEAST_ONCE, false, false, 1));
+                assertFalse(writer.expect(Puback.class).reason().isError());
+            }
+        }
+        await().atMost(UserClient.DEADLINE).until(() -> explain().contains("has a gap: 3 of"));
+        assertTrue(client().contains("\"gap\":{\"messages\":\"3\",\"firstTime\""), client());
+        command("(?s).*Gap.* 3 messages dropped.*", "client show c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mqtt.queue.maxMessages=100000",
+                "mqtt.queue.policy=reject-new",
+                "classes.backends.queue.maxBytes=64MiB"
+            })
+    void aConfiguredValueFixesTheLimits(String setting) throws Exception {
+        start("classes.backends.users=ann", setting);
+        subscribeAndLeave();
+        assertTrue(explain().contains("0 of at most"));
+    }
+
+    @Test
+    void aProtectedClassOverridesTheDropPolicy() throws Exception {
+        start(
+                "mqtt.queue.policy=drop-oldest",
+                "classes.backends.users=ann",
+                "classes.backends.whenFull=slow",
+                "classes.backends.queue.maxMessages=1");
+        subscribeAndLeave();
+        try (UserClient writer = connect(null, null)) {
+            assertTrue(writer.publishes("a"));
+            assertFalse(writer.publishes("a"));
+        }
+        assertTrue(explain().contains("and protected: publishes are rejected"));
+    }
+
+    private void subscribeAndLeave() throws IOException {
+        try (UserClient ann =
+                new UserClient(mqtt(), "c", "ann", device("ann"), 600, null).accepted()) {
+            ann.send(Subscribe.of(1, "a", SubscriptionOptions.of(AT_LEAST_ONCE)));
+            ann.expect(Suback.class);
+        }
+    }
+
+    private String client() throws IOException {
+        return ok("GET clients/c", "").toString();
+    }
+
+    private String explain() throws IOException {
+        return ok("GET explain?clientId=c&topic=a&qos=1", "").toString();
+    }
+}
