@@ -4,9 +4,15 @@ package io.carillon.topic;
 enum Availability {
     READY,
     CONNECTED,
+    NOT_FULL,
     ANY;
 
     boolean includes(Subscriber member) {
-        return this == ANY || (member.online() && (this == CONNECTED || !member.stalled()));
+        return switch (this) {
+            case READY -> member.online() && !member.stalled();
+            case CONNECTED -> member.online();
+            case NOT_FULL -> !member.full();
+            case ANY -> true;
+        };
     }
 }

@@ -113,7 +113,7 @@ final class ClusterSharedGroup extends SharedGroup {
         if (replaced == null && subscriber.online()) {
             share.countConnected(1);
         }
-        share.setStalled(subscriber, subscriber.stalled());
+        share.update(subscriber, true);
         return replaced;
     }
 
@@ -129,7 +129,7 @@ final class ClusterSharedGroup extends SharedGroup {
         if (subscriber.online()) {
             share.countConnected(-1);
         }
-        share.setStalled(subscriber, false);
+        share.update(subscriber, false);
         if (share.members().isEmpty()) {
             remove(subscriber);
         }
@@ -148,7 +148,7 @@ final class ClusterSharedGroup extends SharedGroup {
     boolean stalledChanged(Subscriber subscriber) {
         PartyShare share = shareOf(deliveryLoops.partyOfLoop(subscriber.deliveryLoop()));
         if (share != null) {
-            share.setStalled(subscriber, subscriber.stalled());
+            share.update(subscriber, true);
         }
         return share != null;
     }

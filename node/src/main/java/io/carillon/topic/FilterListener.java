@@ -40,7 +40,8 @@ public interface FilterListener {
      *
      * @param connected members with a client that is connected
      * @param total members at all; with 0 the last one has gone
-     * @param stalled the connected ones that are {@link Subscriber#stalled}
+     * @param stalled the connected ones that are {@link Subscriber#stalled}; if none is connected,
+     *     those that are {@link Subscriber#full}
      */
     void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled);
 

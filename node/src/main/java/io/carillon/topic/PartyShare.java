@@ -11,6 +11,8 @@ final class PartyShare implements Share {
     private volatile int connected;
     private final Set<Subscriber> stalled = new HashSet<>(0);
     private volatile int stalledCount;
+    private final Set<Subscriber> full = new HashSet<>(0);
+    private volatile int fullCount;
 
     PartyShare(int party, Members members) {
         this.party = party;
@@ -25,13 +27,19 @@ final class PartyShare implements Share {
         return members;
     }
 
-    void setStalled(Subscriber member, boolean is) {
-        if (is) {
+    void update(Subscriber member, boolean present) {
+        if (present && member.stalled()) {
             stalled.add(member);
         } else {
             stalled.remove(member);
         }
+        if (present && member.full()) {
+            full.add(member);
+        } else {
+            full.remove(member);
+        }
         stalledCount = stalled.size();
+        fullCount = full.size();
     }
 
     /** A member has come, gone, connected or disconnected. */
@@ -43,11 +51,13 @@ final class PartyShare implements Share {
     @Override
     public int weight(Availability wanted) {
         // A transient session ends with its connection.
-        int count =
-                wanted != Availability.ANY && party != DeliveryLoops.TRANSIENTS
-                        ? connected
-                        : members.size();
-        return wanted == Availability.READY ? Math.max(0, count - stalledCount) : count;
+        int online = party == DeliveryLoops.TRANSIENTS ? members.size() : connected;
+        return switch (wanted) {
+            case READY -> Math.max(0, online - stalledCount);
+            case CONNECTED -> online;
+            case NOT_FULL -> Math.max(0, members.size() - fullCount);
+            case ANY -> members.size();
+        };
     }
 
     @Override

@@ -7,8 +7,9 @@ record RemoteShare(Target target, int connected, int total, int stalled) impleme
     @Override
     public int weight(Availability wanted) {
         return switch (wanted) {
-            case READY -> connected - stalled;
+            case READY -> Math.max(0, connected - stalled);
             case CONNECTED -> connected;
+            case NOT_FULL -> connected == 0 ? total - stalled : total;
             case ANY -> total;
         };
     }

@@ -24,8 +24,8 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
 
     /**
      * The member whose turn it is: the next that is connected and not stalled, or else connected,
-     * or else the next at all, which then is a durable session and stores the message. A stand-in
-     * may be picked, for one of the members that it stands for.
+     * or else an offline one, with room if possible. A stand-in may be picked, for one of the
+     * members that it stands for.
      *
      * @param exclude the member that had the message before and could not take it, or null
      * @return null if there is no other member
@@ -34,6 +34,9 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
         Target member = pick(exclude, Availability.READY);
         if (member == null) {
             member = pick(exclude, Availability.CONNECTED);
+        }
+        if (member == null) {
+            member = pick(exclude, Availability.NOT_FULL);
         }
         return member == null ? pick(exclude, Availability.ANY) : member;
     }

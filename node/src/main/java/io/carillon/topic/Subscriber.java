@@ -26,6 +26,11 @@ public interface Subscriber {
         return false;
     }
 
+    /** True while it is offline with a full queue: shared groups prefer other offline members. */
+    default boolean full() {
+        return false;
+    }
+
     /** False while a clean session takes no more of another member's backlog. */
     default boolean acceptsHandover() {
         return true;

@@ -184,7 +184,7 @@ public final class TopicTrie {
         return route(remote, sharedFilter, connected, total, 0);
     }
 
-    /** The same, if some of the connected members are {@link Subscriber#stalled}. */
+    /** The same, with members to skip; see {@link FilterListener#members}. */
     public boolean route(
             RemoteSubscribers remote,
             TopicFilter sharedFilter,

@@ -238,12 +238,15 @@ final class Writer {
         int party = partyOf(subscriber);
         if (party >= 0 && group instanceof ClusterSharedGroup spread) {
             int connected = spread.count(party, Availability.CONNECTED);
+            int total = spread.count(party, Availability.ANY);
             listener.members(
                     party,
                     group.filter(),
                     connected,
-                    spread.count(party, Availability.ANY),
-                    connected - spread.count(party, Availability.READY));
+                    total,
+                    connected == 0
+                            ? total - spread.count(party, Availability.NOT_FULL)
+                            : connected - spread.count(party, Availability.READY));
         }
     }
 

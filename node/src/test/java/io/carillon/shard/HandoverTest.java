@@ -82,6 +82,18 @@ class HandoverTest {
     }
 
     @Test
+    void aFullOfflineMemberIsSkipped() {
+        fillTwoMembers(QoS.AT_LEAST_ONCE, false);
+        TestClient.durable(node, "third").subscribe(GROUP, QoS.AT_LEAST_ONCE).leave();
+        for (int i = COUNT; i < 60; i++) {
+            node.publish("a", "x" + i, QoS.AT_LEAST_ONCE);
+            node.run();
+        }
+        assertEquals(0, node.metrics.queueFull.sum());
+        assertEachOnce(20, drain(TestClient.durable(node, "third")));
+    }
+
+    @Test
     void aCrashInAnyTurnNeitherLosesNorRepeatsAQos2Message() {
         for (int turns = 0; turns < 30; turns++) {
             fillTwoMembers(QoS.EXACTLY_ONCE, false);

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  *
  * @param connected those with a client that is connected
  * @param total all, at least 1
- * @param stalled connected ones that should be skipped
+ * @param stalled connected ones that should be skipped; if none is connected, the full ones
  */
 record MemberCount(int connected, int total, int stalled) {
     private static final MemberCount ONE = new MemberCount(1, 1, 0);
@@ -38,6 +38,9 @@ record MemberCount(int connected, int total, int stalled) {
         int stalled = bytes.remaining() < Integer.BYTES ? 0 : bytes.getInt();
         return connected < 0 || total < 1 || connected > total
                 ? ONE
-                : new MemberCount(connected, total, Math.clamp(stalled, 0, connected));
+                : new MemberCount(
+                        connected,
+                        total,
+                        Math.clamp(stalled, 0, connected == 0 ? total : connected));
     }
 }

@@ -352,6 +352,9 @@ final class Placement {
                 publication.source() == Publication.Source.HANDOVER
                         ? session.outbox().append(message, qos, retain, target.identifiers(), group)
                         : subscriber.offer(shard, message, qos, retain, target);
+        if (group != null) {
+            subscriber.updateStalled(shard);
+        }
         if (queued == null) {
             shard.metrics().queueFull.increment();
             drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);
@@ -360,9 +363,7 @@ final class Placement {
         }
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
-        if (group != null) {
-            subscriber.updateStalled(shard);
-        }
+
         seen(publication, client);
         return true;
     }

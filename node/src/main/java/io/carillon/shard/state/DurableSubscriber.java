@@ -26,6 +26,7 @@ public final class DurableSubscriber implements Subscriber {
     private final Partitions partitions;
     private volatile boolean online;
     private volatile boolean stalled;
+    private volatile boolean full;
     private boolean denied;
     private boolean left;
     private boolean evicted;
@@ -173,10 +174,24 @@ public final class DurableSubscriber implements Subscriber {
                                         .features()
                                         .shared()
                                         .isBacklogged(unsent, stalled));
-        if (now != stalled) {
+        boolean fullNow = !online && isFull();
+        if (now != stalled || fullNow != full) {
+            full = fullNow;
             stalled = now;
             shard.trie().stalledChanged(this, session.subscriptions().values());
         }
+    }
+
+    @Override
+    public boolean full() {
+        return full;
+    }
+
+    /** Whether a message of its average size exceeds its limits or its share. */
+    private boolean isFull() {
+        Outbox outbox = session.outbox();
+        return outbox.messages() > 0
+                && outbox.isFullFor((int) (outbox.size().bytes() / outbox.messages()));
     }
 
     /** From half of a limit until a quarter, since each change is announced to all nodes. */

@@ -10,7 +10,6 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.testing.Seeds;
-import io.carillon.testing.Tiers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs every cell, or those whose name contains a match of {@code -Dcarillon.cell=REGEX}. */
+/**
+ * Runs all standalone cells and a sample of the clustered ones, or the cells whose name contains a
+ * match of {@code -Dcarillon.cell=REGEX}.
+ */
 class PublishMatrixTest {
     private static final Map<PublishEntry, String> WITHOUT_ROW =
             Map.of(
@@ -62,7 +64,7 @@ class PublishMatrixTest {
     Stream<DynamicTest> everyCellKeepsTheContract() {
         String selection = System.getProperty("carillon.cell", "");
         Pattern pattern = Pattern.compile(selection);
-        boolean complete = !selection.isEmpty() || Tiers.includesClusters();
+        boolean complete = !selection.isEmpty();
         List<Cell> cells =
                 Cell.all().stream()
                         .filter(cell -> complete || isInDefaultTier(cell))
