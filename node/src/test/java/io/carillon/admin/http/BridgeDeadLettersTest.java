@@ -85,6 +85,7 @@ final class BridgeDeadLettersTest {
     @CsvSource({
         "V5, NOT_AUTHORIZED, 1",
         "V5, NOT_AUTHORIZED, 2",
+        "V5, QUOTA_EXCEEDED, 1",
         "V5, IMPLEMENTATION_SPECIFIC_ERROR, 2",
         "V5, PACKET_TOO_LARGE, 1",
         "V3_1_1, NOT_AUTHORIZED, 1"
@@ -106,7 +107,7 @@ final class BridgeDeadLettersTest {
     @CsvSource({"V5", "V3_1_1"})
     void aFullRemoteCausesOnlyRetriesUntilAMessageIsSkipped(MqttVersion version) throws Exception {
         start(version);
-        remote.verdict = _ -> ReasonCode.QUOTA_EXCEEDED;
+        remote.verdict = _ -> ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
         publish(1, "1", "2");
         eventually(() -> assertFalse(remote.rejections.get() < 9));
         run(0, "Skipped 1", "bridge skip b");
