@@ -7,7 +7,7 @@ final class BacklogTrend {
     /** With less in flight, the client's own Receive Maximum or socket is the limit. */
     private static final int WINDOW_MIN = 32;
 
-    private static final long ROUND_TRIP_MILLIS_MAX = 2_000;
+    private static final long ROUND_TRIP_MILLIS_MAX = 30_000;
 
     // Of the current period.
     private long sinceMillis;

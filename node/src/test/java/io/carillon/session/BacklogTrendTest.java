@@ -24,7 +24,7 @@ final class BacklogTrendTest {
     @Test
     void aConsumerThatLimitsItselfIsNotReported() {
         assertEquals(0, reported(20, 50, round -> 100 * round));
-        assertEquals(0, reported(150, 5_000, round -> 100 * round));
+        assertEquals(0, reported(150, 60_000, round -> 100 * round));
     }
 
     private static long reported(int window, long roundTripMillis, IntUnaryOperator backlog) {

@@ -26,6 +26,9 @@ final class PublishLimit {
     private long slowNanos;
     private int calmPeriods;
 
+    /** A report holds for one round trip, because the next cannot come sooner. */
+    private long reportMillisLeft;
+
     // Older publishes don't count, or one stalled shard or sink would use up the limit.
     private long period;
     private int ofThisPeriod;
@@ -51,6 +54,11 @@ final class PublishLimit {
         return limit - ofThisPeriod - ofLastPeriod;
     }
 
+    void lowerTo(int publishes) {
+        limit = Math.clamp(publishes, FLOOR, limit);
+        calmPeriods = 0;
+    }
+
     Permit acquire(long nowNanos) {
         ofThisPeriod++;
         peak = Math.max(peak, ofThisPeriod + ofLastPeriod);
@@ -73,9 +81,9 @@ final class PublishLimit {
      */
     boolean endPeriod(long roundTripMillis) {
         boolean reported = roundTripMillis != ConsumerLag.NONE;
-        if (reported && slowMinusFast > 0) {
-            limit = Math.max(FLOOR, Math.min(limit, peak) * 2 / 3);
-            calmPeriods = 0;
+        reportMillisLeft = reported ? roundTripMillis : reportMillisLeft - PERIOD_MILLIS;
+        if (reportMillisLeft > 0 && slowMinusFast > 0) {
+            lowerTo(Math.min(limit, peak) * 2 / 3);
         } else {
             calmPeriods++;
             limit =
@@ -91,6 +99,6 @@ final class PublishLimit {
         ofThisPeriod = 0;
         peak = ofLastPeriod;
         slowMinusFast = 0;
-        return limit < UNLIMITED || calmPeriods <= CAUTIOUS_PERIODS;
+        return limit < UNLIMITED || calmPeriods <= CAUTIOUS_PERIODS || reportMillisLeft > 0;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Divides an event loop's {@link PublishLimit} among its QoS 1 and 2 publishers, in rounds. A
  * publisher that has used its share of a round waits for the next, behind all lighter ones. The
- * pacer is idle until a consumer falls behind.
+ * pacer is idle until a consumer falls behind, or publishes monopolize the loop.
  */
 @OnEventLoop
 public final class PublishPacer {
@@ -21,6 +21,7 @@ public final class PublishPacer {
     private static final int SHARE = 16;
 
     private final EventLoop loop;
+    private final LongTurns turns;
     private final ConsumerLag.Reports reports;
     private final Deque<Publisher> light = new ArrayDeque<>();
     private final Deque<Publisher> heavy = new ArrayDeque<>();
@@ -30,6 +31,7 @@ public final class PublishPacer {
 
     PublishPacer(EventLoop loop, ConsumerLag.Reports reports) {
         this.loop = loop;
+        this.turns = new LongTurns(loop);
         this.reports = reports;
     }
 
@@ -94,10 +96,14 @@ public final class PublishPacer {
     }
 
     private @Nullable PublishLimit activeLimit() {
-        if (limit == null && reports.peek() != ConsumerLag.NONE) {
+        int inLongTurn = turns.published();
+        if (limit == null && (inLongTurn > 0 || reports.peek() != ConsumerLag.NONE)) {
             PublishLimit started = new PublishLimit(reports.peek());
             limit = started;
             schedulePeriod(started);
+        }
+        if (limit != null && inLongTurn > 0) {
+            limit.lowerTo(inLongTurn);
         }
         return limit;
     }

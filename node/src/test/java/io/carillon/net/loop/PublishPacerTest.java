@@ -110,6 +110,16 @@ final class PublishPacerTest {
         assertEquals(-1, host.runScheduledPendingTasks(), "no timer is left");
     }
 
+    @Test
+    void aFleetsBacklogDoesNotMonopolizeATurn() {
+        host.freezeTime();
+        for (int i = 0; i < 1_000; i++) {
+            new Device(256, 256).send();
+            host.advanceTimeBy(10, TimeUnit.MILLISECONDS);
+        }
+        assertTrue(broker.size() < 10_000, "admitted: " + broker.size());
+    }
+
     private List<Device> start(int count, int window) {
         host.freezeTime();
         List<Device> devices =
