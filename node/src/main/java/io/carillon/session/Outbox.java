@@ -396,8 +396,9 @@ public final class Outbox {
 
     /** True from nine tenths of a limit on. */
     public boolean isCrowded() {
-        load();
-        return messages > limits.messagesMax() * 0.9 || bytes > limits.bytesMax() * 0.9;
+        QueueSize size = size();
+        return size.messages() > limits.messagesMax() * 0.9
+                || size.bytes() > limits.bytesMax() * 0.9;
     }
 
     public QueueLimits limits() {

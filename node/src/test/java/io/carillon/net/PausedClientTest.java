@@ -81,7 +81,22 @@ class PausedClientTest {
     }
 
     @Test
+    void nothingIsWrittenToAPossiblyClosedSocketBeforeAPingIsDue() {
+        broker.pass(3_000);
+        gateway.send(new Pingreq()).expect(new Pingresp());
+        broker.memory.lookahead(1L << 40);
+        pause();
+        gateway.send(upload("1"));
+        broker.pass(1_250);
+        broker.pass(1_250);
+        gateway.expectNothing();
+        broker.pass(1_250);
+        gateway.expect(new Pingresp());
+    }
+
+    @Test
     void aClientThatCannotBeReadGetsItsPingResponseAhead() {
+        broker.pass(3_000);
         broker.memory.lookahead(1L << 40);
         pause();
         gateway.send(upload("1"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.budget.Volume;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.QueueLimits;
@@ -13,6 +14,7 @@ import io.carillon.session.QueueLimits.Overflow;
 import io.carillon.shard.TestNode.TestReceipt;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSettings;
@@ -241,5 +243,46 @@ class DiskBudgetTest {
         }
         assertEquals(bytes == 1 ? 24 : 28, received);
         assertEquals(0, node.metrics.queueFull.sum());
+    }
+
+    @Test
+    void expiryOfWithheldMessagesIsNotConsumption() {
+        node = withDisk(TestNode.start(1, SETTINGS));
+        RestrictedClient revoked = new RestrictedClient(node, "x");
+        revoked.denied = "x";
+        Message plain = TestNode.message("x", "expires");
+        long expiry = node.clock.millis() + 60_000;
+        node.publish(
+                new Publication(
+                        new Message(plain.topic(), plain.payload(), plain.properties(), expiry),
+                        AT_LEAST_ONCE,
+                        false,
+                        "sender"));
+        publish("x", 0, 50);
+        assertEquals(List.of(), revoked.drain());
+        node.advanceSeconds(5);
+        offline("backend", "b");
+        node.advanceSeconds(60);
+        assertEquals(50, revoked.queue().withheld());
+
+        publish("b", 0, 40);
+        assertEquals(range(0, 40), drain("backend"));
+        assertEquals(30, revoked.queue().withheld());
+    }
+
+    @Test
+    void aProtectedQueueOfWithheldMessagesSlowsBeforeItRejects() {
+        QueueLimits strict = SHARE.with(new Overflow(false, false, true));
+        node = TestNode.start(1, new ShardSettings(strict, false, 10, 10, 1_000, 10_000));
+        RestrictedClient revoked = new RestrictedClient(node, "x");
+        revoked.denied = "x";
+        assertEquals(9, publish("x", 0, 9));
+        assertEquals(List.of(), revoked.drain());
+
+        TestReceipt slowed = send("x", 9);
+        assertNull(slowed.outcome());
+        node.advanceSeconds(6);
+        assertEquals(ReasonCode.SUCCESS, slowed.outcome());
+        assertEquals(ReasonCode.SERVER_BUSY, send("x", 10).outcome());
     }
 }

@@ -211,7 +211,10 @@ public final class ConnectedStage implements Stage {
                         .ifPresent(session::unsubscribe);
             }
             // [MQTT-3.12.4-1] [MQTT3-3.12.4-1]
-            case Pingreq _ -> connection.write(PINGRESP);
+            case Pingreq _ -> {
+                connection.pingReceived();
+                connection.write(PINGRESP);
+            }
             case Disconnect goodbye -> disconnect(goodbye);
             case Auth auth -> reAuthentication().auth(auth);
             // [MQTT-3.1.0-2] [MQTT3-3.1.0-2]

@@ -69,6 +69,7 @@ public final class ClientConnection implements Watcher.Party {
     private long bytesIn;
     private long messagesIn;
     private long messagesOut;
+    private long pingedNanos;
     private volatile boolean closed;
 
     /** How the client has gone, while what it sent before that is still handled. */
@@ -99,6 +100,7 @@ public final class ClientConnection implements Watcher.Party {
         this.input = new Input(decoder);
         this.out = new Outbound(context, deliveryLoop, broker);
         this.gate = new ReadGate(context.channel(), this::resume);
+        this.pingedNanos = nowNanos();
         this.stage = firstStage.apply(this);
     }
 
@@ -149,6 +151,19 @@ public final class ClientConnection implements Watcher.Party {
     /** A PUBLISH was written. */
     public void publishSent() {
         messagesOut++;
+    }
+
+    public void pingReceived() {
+        pingedNanos = nowNanos();
+    }
+
+    /** The time since the last PINGREQ, or since the connection was opened. */
+    long nanosSincePing() {
+        return nowNanos() - pingedNanos;
+    }
+
+    long nowNanos() {
+        return deliveryLoop.loop().ticker().nanoTime();
     }
 
     long bytesIn() {

@@ -21,7 +21,7 @@ final class Lookahead extends Timeouts.Entry {
     private final ClientConnection connection;
     private final Input input;
     private final long intervalNanos;
-    private final boolean pings;
+    private final long keepAliveNanos;
     private long dueNanos;
     private int accountedBytes;
     private boolean ticking;
@@ -32,11 +32,10 @@ final class Lookahead extends Timeouts.Entry {
     Lookahead(ClientConnection connection, Input input, int keepAliveSeconds) {
         this.connection = connection;
         this.input = input;
-        this.pings = keepAliveSeconds > 0;
+        this.keepAliveNanos = TimeUnit.SECONDS.toNanos(keepAliveSeconds);
         this.intervalNanos =
-                pings
-                        ? Math.min(
-                                INTERVAL_NANOS_MAX, TimeUnit.SECONDS.toNanos(keepAliveSeconds) / 4)
+                keepAliveNanos > 0
+                        ? Math.min(INTERVAL_NANOS_MAX, keepAliveNanos / 4)
                         : INTERVAL_NANOS_MAX;
     }
 
@@ -45,7 +44,7 @@ final class Lookahead extends Timeouts.Entry {
         pausedSinceTick = true;
         if (!ticking) {
             ticking = true;
-            dueNanos = nowNanos() + intervalNanos;
+            dueNanos = connection.nowNanos() + intervalNanos;
             connection.deliveryLoop().timeouts().set(this, 0);
         }
         boolean active = polling || connection.messagesOut() > 0;
@@ -80,10 +79,10 @@ final class Lookahead extends Timeouts.Entry {
             return;
         }
         pausedSinceTick = false;
-        polling = nowNanos() - dueNanos >= 0;
+        polling = connection.nowNanos() - dueNanos >= 0;
         if (polling) {
-            dueNanos = nowNanos() + intervalNanos;
-            if (exhausted && pings && !connection.out().congested()) {
+            dueNanos = connection.nowNanos() + intervalNanos;
+            if (exhausted && isPingDue() && !connection.out().congested()) {
                 connection.write(PINGRESP); // a PINGREQ may be behind what can't be read yet
             }
             exhausted = false;
@@ -105,7 +104,11 @@ final class Lookahead extends Timeouts.Entry {
         accountedBytes = bytes;
     }
 
-    private long nowNanos() {
-        return connection.deliveryLoop().loop().ticker().nanoTime();
+    /**
+     * No sooner than needed: a write to a client that has closed its socket discards what that
+     * socket still has to send.
+     */
+    private boolean isPingDue() {
+        return keepAliveNanos > 0 && connection.nanosSincePing() >= keepAliveNanos / 4 * 3;
     }
 }

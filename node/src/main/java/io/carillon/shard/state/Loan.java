@@ -89,6 +89,13 @@ public final class Loan {
         observe(queue, idleSinceMillis);
     }
 
+    /** A withheld message has expired, which is not consumption. */
+    void withheldExpired() {
+        if (progress >= 0) {
+            progress++;
+        }
+    }
+
     /** Ends a sampling period of this length. */
     public Debt sample(long millis) {
         growthPerSecond =

@@ -146,6 +146,13 @@ public final class Loans {
         loans.values().removeIf(Loan::isRepaid);
     }
 
+    void withheldExpired(long session) {
+        Loan loan = loans.get(session);
+        if (loan != null) {
+            loan.withheldExpired();
+        }
+    }
+
     public QueueGap gap(long session) {
         byte[] value = store.get(Spaces.COUNTERS, keys.key(FeatureKeys.GAP, Keys.of(session)));
         return value == null ? QueueGap.NONE : QueueGap.decode(value);
