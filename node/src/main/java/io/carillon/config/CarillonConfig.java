@@ -58,7 +58,7 @@ import java.util.stream.Stream;
  * {@link #get}; keys that only make sense together come as records.
  *
  * @param settings the values of plain keys by their paths, without secrets
- * @param given the paths of the settings that are not defaults
+ * @param given those of {@link #ADAPTIVE} that the operator has set
  * @param listeners by name, in the order in which they open; at least one
  * @param addresses where the nodes of a cluster reach this one
  * @param clusterTls of the links between nodes; empty for plain connections
@@ -158,7 +158,8 @@ public record CarillonConfig(
         ClusterKeys.check(values, problems);
         return new CarillonConfig(
                 Collections.unmodifiableMap(settings),
-                settings.keySet().stream()
+                ADAPTIVE.stream()
+                        .map(Key::path)
                         .filter(path -> !values.origin(path).equals(Origin.DEFAULT))
                         .collect(Collectors.toUnmodifiableSet()),
                 ListenerKeys.from(values, problems),
@@ -179,7 +180,15 @@ public record CarillonConfig(
                         values.get(StorageKeys.WRITE_BUFFERS)));
     }
 
-    /** Whether the operator has set the key, even if to its default value. */
+    /** Keys whose default adapts to the disk, unlike the same value when it is set. */
+    static final List<Key<?>> ADAPTIVE =
+            List.of(
+                    MqttKeys.QUEUE_MAX_MESSAGES,
+                    MqttKeys.QUEUE_MAX_BYTES,
+                    MqttKeys.QUEUE_POLICY,
+                    StorageKeys.DISK_FREE_MIN);
+
+    /** Whether the operator has set an adaptive key, even if to its default value. */
     public boolean isGiven(Key<?> key) {
         return given.contains(key.path());
     }

@@ -81,7 +81,15 @@ public final class EffectiveConfig {
                                             : YamlWriter.value(value, key.type().display(value));
                             Origin origin = values.origin(path);
                             String remark = origin.equals(Origin.DEFAULT) ? "" : origin.text();
-                            yaml.entry(path, text, YamlWriter.Style.ACTIVE, remark);
+                            boolean adapts =
+                                    CarillonConfig.ADAPTIVE.contains(key) && !config.isGiven(key);
+                            yaml.entry(
+                                    path,
+                                    text,
+                                    adapts
+                                            ? YamlWriter.Style.KEY_COMMENTED
+                                            : YamlWriter.Style.ACTIVE,
+                                    remark);
                         });
     }
 }
