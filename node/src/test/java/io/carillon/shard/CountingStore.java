@@ -20,6 +20,9 @@ final class CountingStore implements Store {
     /** The most tombstones within the bounds of one cursor, as if nothing were ever compacted. */
     int mostTombstones;
 
+    /** The tombstones that all seeks have passed. */
+    int passedTombstones;
+
     int rangeDeletions;
 
     private final class Recording implements Batch {
@@ -106,13 +109,23 @@ final class CountingStore implements Store {
             @Override
             public boolean seek(byte[] key) {
                 count(space);
-                return cursor.seek(key);
+                boolean found = cursor.seek(key);
+                passed(key, found ? cursor.key() : to);
+                return found;
+            }
+
+            private void passed(byte[] low, byte[] high) {
+                if (Arrays.compareUnsigned(low, high) < 0) {
+                    passedTombstones += tombstones(space).subSet(low, high).size();
+                }
             }
 
             @Override
             public boolean seekBack(byte[] key) {
                 count(space);
-                return cursor.seekBack(key);
+                boolean found = cursor.seekBack(key);
+                passed(found ? cursor.key() : from, key);
+                return found;
             }
 
             @Override

@@ -18,6 +18,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.store.Spaces;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -243,6 +244,27 @@ class DiskBudgetTest {
         }
         assertEquals(bytes == 1 ? 24 : 28, received);
         assertEquals(0, node.metrics.queueFull.sum());
+    }
+
+    @Test
+    void aCutBackRereadsNeitherDroppedMessagesNorAQueueAtItsShare() {
+        CountingStore[] store = new CountingStore[1];
+        node =
+                withDisk(
+                        TestNode.start(1, SETTINGS)
+                                .reopen(0, SETTINGS, each -> store[0] = new CountingStore(each)));
+        offline("laptop", "a");
+        for (int i = 0; i < 30; i++) {
+            node.publish("a", "x".repeat(600_000), AT_LEAST_ONCE);
+            node.run();
+        }
+        node.advanceSeconds(20);
+        assertEquals(28, node.metrics.queueFull.sum());
+        assertTrue(store[0].passedTombstones <= 28, store[0].passedTombstones + " tombstones");
+
+        int reads = store[0].reads(Spaces.QUEUES);
+        node.advanceSeconds(20);
+        assertEquals(reads, store[0].reads(Spaces.QUEUES));
     }
 
     @Test

@@ -51,7 +51,9 @@ final class CutBack implements NamedTask {
         long left = excessBytes;
         for (int i = 0; i < line.size() && left > 0; i++) {
             Loan loan = line.get(i);
-            cuts.add(new Cut(loan, Math.max(0, loan.bytes() - left)));
+            if (loan.isReducible()) {
+                cuts.add(new Cut(loan, Math.max(0, loan.bytes() - left)));
+            }
             left -= loan.bytes();
         }
         schedule(0);
@@ -97,7 +99,11 @@ final class CutBack implements NamedTask {
         ClientEffects effects = new ClientEffects(shard, queue.client());
         int dropped = 0;
         for (Queued entry : oldest(loan.session, outbox)) {
-            if (loan.bytes() <= cut.targetBytes() || !keepsShareWithout(outbox, entry)) {
+            if (loan.bytes() <= cut.targetBytes()) {
+                break;
+            }
+            if (!keepsShareWithout(outbox, entry)) {
+                loan.markIrreducible();
                 break;
             }
             if (!outbox.isWithheld(entry.seq())) {

@@ -23,6 +23,7 @@ public final class Loan {
     private boolean isProtected;
     private boolean measured;
     private long bytes;
+    private long irreducibleBytes;
     private long grownBytes;
     private double growthPerSecond;
 
@@ -49,6 +50,16 @@ public final class Loan {
         return measured && bytes == 0;
     }
 
+    /** Dropping the oldest message would take the queue below its share. */
+    public void markIrreducible() {
+        irreducibleBytes = bytes;
+    }
+
+    /** False from {@link #markIrreducible} until the queue changes. */
+    public boolean isReducible() {
+        return bytes != irreducibleBytes;
+    }
+
     /** Its session has ended. */
     public void cancel() {
         measured = true;
@@ -67,6 +78,7 @@ public final class Loan {
                         : 0;
         grownBytes += measured ? now - bytes : 0;
         measured = true;
+        irreducibleBytes = now == bytes ? irreducibleBytes : 0;
         bytes = now;
         isProtected = limits.overflow().slow();
     }

@@ -23,6 +23,9 @@ final class ChunkCursor implements AutoCloseable {
     private long runEnd;
     private long position;
 
+    /** A position that no earlier chunk contains. */
+    private long boundary;
+
     /** A stored chunk, and the position of its first entry. */
     record Row(long first, ChunkHead head, byte[] value) {
         long end() {
@@ -40,6 +43,7 @@ final class ChunkCursor implements AutoCloseable {
         this.queue = queue;
         this.position = fromSeq;
         this.toSeq = toSeq;
+        this.boundary = queue.boundary;
     }
 
     /** The next chunk, or null at the end. */
@@ -49,11 +53,18 @@ final class ChunkCursor implements AutoCloseable {
             boolean found;
             if (cursor == null || position >= runEnd) {
                 close();
+                if (position != boundary && position > 0) {
+                    // Backwards: a forward seek would read the deleted chunks before it, which may
+                    // be large.
+                    Row row = last(store, queue.session, position, position + 1);
+                    if (row != null && row.end() > position) {
+                        position = row.end();
+                        boundary = position;
+                        return row;
+                    }
+                }
                 runEnd = Math.min(toSeq, queue.unfinishedEnd(position));
-                byte[] from =
-                        Keys.of(
-                                queue.session,
-                                position == queue.boundary ? position : lookBack(position));
+                byte[] from = Keys.of(queue.session, position);
                 cursor = store.cursor(Spaces.QUEUES, from, Keys.of(queue.session, runEnd));
                 run = cursor;
                 found = cursor.seek(from);
