@@ -10,6 +10,7 @@ import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.session.WithheldMessages;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.QueuePage;
@@ -34,9 +35,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Admin operations on a shard's leader. Each runs on the shard's loop and does bounded work. */
@@ -270,7 +273,18 @@ public final class LeaderAdmin {
         long number = session.row().session();
         List<Queued> entries =
                 shard.queues().read(number, fromSeq, Long.MAX_VALUE, entriesMax, PAGE_BYTES);
-        return new QueuePage(entries, session.outbox().sentSeq(), session.outbox().endSeq());
+        WithheldMessages withheld = shard.queues().withheld(number);
+        Set<Long> unsent =
+                entries.stream()
+                        .map(Queued::seq)
+                        .filter(
+                                seq ->
+                                        withheld != null
+                                                && withheld.contains(seq)
+                                                && withheld.packetId(seq) == 0)
+                        .collect(Collectors.toSet());
+        return new QueuePage(
+                entries, session.outbox().sentSeq(), session.outbox().endSeq(), unsent);
     }
 
     /** The place behind the last message that waits; null if there is no durable session. */

@@ -23,8 +23,10 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.loop.NetCount;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.Publication;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -235,6 +237,27 @@ final class DeliveryTest {
         writable(client, true);
         client.expect(publish("t", "1", QoS.AT_LEAST_ONCE, 1));
         client.expect(publish("t", "2", QoS.AT_LEAST_ONCE, 2)).expectNothing();
+    }
+
+    @Test
+    void aSlowQos0MemberReturnsAHandoverUntilItReadsAgain() {
+        TestBroker broker = new TestBroker();
+        TopicFilter group = TopicFilter.of("$share/g/t");
+        TestClient member =
+                broker.open().in(MqttVersion.V5, "c").subscribed(group.text(), QoS.AT_MOST_ONCE);
+        Publish packet = publish("t", "x", QoS.AT_MOST_ONCE, 0);
+        Publication handover =
+                new Publication(packet.message(), QoS.AT_LEAST_ONCE, false, null)
+                        .from(Publication.Source.HANDOVER);
+        writable(member, false);
+        broker.router.redispatch(handover, group, "leaver", _ -> {});
+        broker.settle();
+        assertEquals(0, broker.count(NetCount.DROPPED_SLOW_READER));
+        assertEquals(2, broker.router.redispatched.size());
+        writable(member, true);
+        broker.router.redispatch(handover, group, "leaver", _ -> {});
+        broker.settle();
+        member.expect(packet).expectNothing();
     }
 
     @Test

@@ -62,7 +62,10 @@ final class FakeRouter implements MessageRouter {
     public void redispatch(
             Publication publication, TopicFilter filter, String leaving, Receipt receipt) {
         redispatched.add(publication);
-        handOut(publication, topics.pickFor(filter, null));
+        Target member = topics.pickFor(filter, null);
+        if (member != null && member.subscriber().acceptsHandover()) {
+            handOut(publication, member);
+        }
     }
 
     private void handOut(Publication publication, Target member) {

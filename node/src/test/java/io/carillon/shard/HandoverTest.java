@@ -82,6 +82,21 @@ class HandoverTest {
     }
 
     @Test
+    void itWaitsForAQos0MemberThatIsOfflineOrSlow() {
+        fillTwoMembers(QoS.AT_LEAST_ONCE, false);
+        end("leaving");
+        end("staying");
+        TestClient member = TestClient.durable(node, "third");
+        member.channel.congested = true;
+        member.subscribe(GROUP, QoS.AT_MOST_ONCE);
+        node.advanceSeconds(5);
+        member.leave();
+        node.advanceSeconds(5);
+        assertEquals(COUNT / 2, node.metrics.handoverMessages.get());
+        assertEachOnce(COUNT / 2, drain(TestClient.durable(node, "third")));
+    }
+
+    @Test
     void aFullOfflineMemberIsSkipped() {
         fillTwoMembers(QoS.AT_LEAST_ONCE, false);
         TestClient.durable(node, "third").subscribe(GROUP, QoS.AT_LEAST_ONCE).leave();

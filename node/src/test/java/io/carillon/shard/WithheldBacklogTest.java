@@ -91,6 +91,20 @@ class WithheldBacklogTest {
     }
 
     @Test
+    void aWithheldMessageIsNotListedAsInFlight() {
+        start();
+        publish(EXACTLY_ONCE, 0, 2, "x");
+        client.drain();
+        publish(EXACTLY_ONCE, 0, 1, "a");
+        var listed = node.shards.admin("c", leader -> leader.queue("c", 0, 10));
+        node.run();
+        var page = Objects.requireNonNull(listed.join());
+        assertEquals(
+                List.of(false, false, true),
+                page.entries().stream().map(page::isInFlight).toList());
+    }
+
+    @Test
     void moreMessagesThanPacketIdentifiersSurviveACrash() {
         start();
         publish(EXACTLY_ONCE, 0, 66_000, "x");

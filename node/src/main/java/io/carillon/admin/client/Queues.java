@@ -52,8 +52,7 @@ final class Queues {
                 throw noSession(clientId);
             }
             for (Queued entry : read.entries()) {
-                QueuedMessage shown =
-                        show(entry, entry.seq() < read.sentSeq(), request.getPayloads());
+                QueuedMessage shown = show(entry, read.isInFlight(entry), request.getPayloads());
                 page.addMessages(shown);
                 from = entry.seq() + 1;
                 bytes += shown.getSerializedSize();

@@ -144,10 +144,17 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     /** Half of the queue stays free for new messages. */
-    private boolean declines(Publication publication) {
+    private boolean declines(Publication publication, Target target) {
         if (publication.source() != Publication.Source.HANDOVER
-                || !publication.qos().acknowledged()
-                || session.waiting() == 0) {
+                || !publication.qos().acknowledged()) {
+            return false;
+        }
+        // A QoS 0 subscription drops what it cannot send at once.
+        if (!target.qos().acknowledged() && connection.out().congested()) {
+            crowded = true;
+            return true;
+        }
+        if (session.waiting() == 0) {
             return false;
         }
         QueueLimits limits = session.limits();
@@ -189,7 +196,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     @Override
     public void deliver(Publication publication, Target target) {
         try {
-            if (!online || declines(publication)) {
+            if (!online || declines(publication, target)) {
                 passOn(publication.with(null), target.sharedFilter());
                 return;
             }

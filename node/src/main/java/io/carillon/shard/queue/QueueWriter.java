@@ -14,6 +14,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.evict.LoadedFanOut;
+import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.topic.Match;
@@ -57,7 +58,7 @@ public final class QueueWriter {
         }
         Target member = sharedMember(targets);
         if (publication.source() == Publication.Source.HANDOVER
-                && !acceptsHandover(member, publication)) {
+                && !acceptsHandover(Objects.requireNonNull(member), publication)) {
             done(receipt, SharedSettings.NO_ROOM);
         } else if (member != null
                 && member.subscriber() instanceof DurableSubscriber queue
@@ -79,11 +80,16 @@ public final class QueueWriter {
     }
 
     /** Half of the queue stays free for new messages. An empty one takes a message of any size. */
-    private static boolean acceptsHandover(@Nullable Target member, Publication publication) {
-        Outbox outbox =
-                ((DurableSubscriber) Objects.requireNonNull(member).subscriber())
-                        .session()
-                        .outbox();
+    private boolean acceptsHandover(Target member, Publication publication) {
+        DurableSubscriber subscriber = (DurableSubscriber) member.subscriber();
+        // A QoS 0 subscription drops what it cannot send at once.
+        if (publication.qos().acknowledged()
+                && !member.qos().acknowledged()
+                && (!subscriber.online()
+                        || new ClientEffects(shard, subscriber.client()).congested())) {
+            return false;
+        }
+        Outbox outbox = subscriber.session().outbox();
         return outbox.hasRoom()
                 && ((outbox.messages() == 0 && !outbox.withholdsShared())
                         || !outbox.isFullFor(publication.message().bytes()));
