@@ -5,6 +5,6 @@ rules:
     topics: ["secret/#"]
   - deny: subscribe
     topics: ["spBv1.0/secret/#"]
-  - client: [denied-true, denied-false]
+  - client: [denied-true, denied-false, denied-busy-true, denied-busy-false]
     deny: subscribe
     topics: ["spBv1.0/jobs/#"]

@@ -45,6 +45,12 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
 
     abstract boolean hasReadyMember();
 
+    final boolean hasBusyMember() {
+        boolean[] found = {false};
+        forEach(member -> found[0] |= member.subscriber().busy());
+        return found[0];
+    }
+
     /** A member at that delivery loop, or of its party; one that is connected, or else any. */
     abstract @Nullable Target pickAt(int deliveryLoop);
 

@@ -36,6 +36,11 @@ public interface Subscriber {
         return true;
     }
 
+    /** Whether it is connected and stalled only by its backlog, not by the ACL. */
+    default boolean busy() {
+        return false;
+    }
+
     /** Never changes while subscribed. */
     default Partitions partitions() {
         return Partitions.ALL;

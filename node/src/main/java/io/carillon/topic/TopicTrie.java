@@ -286,6 +286,12 @@ public final class TopicTrie {
         return group != null && group.hasReadyMember();
     }
 
+    /** Whether a member is ready, or one on this node is only {@linkplain Subscriber#busy busy}. */
+    public boolean hasReadyOrBusyMember(TopicFilter sharedFilter) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && (group.hasReadyMember() || group.hasBusyMember());
+    }
+
     /** Whether a shared subscription has any member, on any node. */
     public boolean hasMembers(TopicFilter sharedFilter) {
         return group(sharedFilter) != null;

@@ -1,6 +1,7 @@
 package io.carillon.protocol;
 
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,28 @@ final class SkippedMemberTest {
         for (int i = 0; i < 4; i++) {
             publisher.publish(topic, "m" + i, QoS.AT_LEAST_ONCE);
             allowed.expectMessage("m" + i);
+        }
+        denied.expectNothing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theShareOfAnUnauthorizedMemberWaitsForABackloggedOne(boolean persistent)
+            throws IOException {
+        String topic = "spBv1.0/jobs/NBIRTH/busy-" + persistent;
+        String filter = "$share/g/$sparkplug/certificates/" + topic;
+        Peer allowed =
+                NODE.connect(Hello.from(MqttVersion.V5, "allowed").receiveMaximum(1).build());
+        allowed.subscribe(filter, QoS.AT_LEAST_ONCE);
+        Hello hello = Hello.from(MqttVersion.V5, "denied-busy-" + persistent);
+        Peer denied = NODE.connect((persistent ? hello.durable() : hello).build());
+        denied.subscribe(filter, QoS.AT_LEAST_ONCE);
+        Peer publisher = NODE.connect(MqttVersion.V5, "publisher");
+        for (int i = 0; i < 20; i++) {
+            publisher.publish(topic, "m", QoS.AT_LEAST_ONCE);
+        }
+        for (int i = 0; i < 20; i++) {
+            allowed.send(new Puback(allowed.expectMessage("m").packetId()));
         }
         denied.expectNothing();
     }

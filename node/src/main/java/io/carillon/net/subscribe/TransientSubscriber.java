@@ -56,7 +56,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private volatile boolean online = true;
     private volatile boolean stalled;
     private volatile boolean crowded;
-    private boolean denied;
+    private volatile boolean denied;
+
+    /** It is denied, and has left a message to another member. */
+    private volatile boolean yielding;
 
     /** What this session's queue counts for in the memory of the loop. */
     private long accountedBytes;
@@ -139,8 +142,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     @Override
+    public boolean busy() {
+        return online && stalled && !denied;
+    }
+
+    @Override
     public boolean acceptsHandover() {
-        return !crowded;
+        return !crowded && !yielding;
     }
 
     /** Half of the queue stays free for new messages. */
@@ -428,7 +436,11 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         Share share = delivery.share();
         if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
             skipForAWhile();
-            if (broker.topics().hasReadyMember(share.filter())) {
+            // Only QoS 1 and 2 can wait in the holding queue.
+            if (share.publishedQos().acknowledged()
+                    ? broker.topics().hasReadyOrBusyMember(share.filter())
+                    : broker.topics().hasReadyMember(share.filter())) {
+                yielding = true;
                 connection.count(NetCount.SHARED_REASSIGNED);
                 reassign(delivery.message(), share);
                 return;
@@ -452,6 +464,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                             .schedule(
                                     () -> {
                                         denied = false;
+                                        yielding = false;
                                         updateStalled();
                                     },
                                     SharedSettings.DENIED_MILLIS,

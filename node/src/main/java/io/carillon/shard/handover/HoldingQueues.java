@@ -59,13 +59,13 @@ public final class HoldingQueues {
                 removal);
     }
 
-    /** Like {@link #move}, from a member that stays, so only if another one is ready. */
+    /** Like {@link #move}, from a member that stays, so only if another one can take it. */
     public boolean reassign(Queued queued, Runnable removal) {
         String group = queued.sharedFilter();
         boolean moved =
                 group != null
                         && !queued.released()
-                        && shard.trie().hasReadyMember(TopicFilter.of(group))
+                        && shard.trie().hasReadyOrBusyMember(TopicFilter.of(group))
                         && move(queued, removal);
         if (moved) {
             shard.metrics().sharedReassigned.increment();

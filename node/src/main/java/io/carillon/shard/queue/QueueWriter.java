@@ -82,6 +82,11 @@ public final class QueueWriter {
     /** Half of the queue stays free for new messages. An empty one takes a message of any size. */
     private boolean acceptsHandover(Target member, Publication publication) {
         DurableSubscriber subscriber = (DurableSubscriber) member.subscriber();
+        if (subscriber.isDenied()
+                && shard.trie()
+                        .hasReadyOrBusyMember(Objects.requireNonNull(member.sharedFilter()))) {
+            return false; // it would only return the message
+        }
         // A QoS 0 subscription drops what it cannot send at once.
         if (publication.qos().acknowledged()
                 && !member.qos().acknowledged()

@@ -27,7 +27,7 @@ public final class DurableSubscriber implements Subscriber {
     private volatile boolean online;
     private volatile boolean stalled;
     private volatile boolean full;
-    private boolean denied;
+    private volatile boolean denied;
     private boolean left;
     private boolean evicted;
     private @Nullable PublisherBrake brake;
@@ -158,6 +158,15 @@ public final class DurableSubscriber implements Subscriber {
     @Override
     public boolean stalled() {
         return stalled;
+    }
+
+    @Override
+    public boolean busy() {
+        return online && stalled && !denied;
+    }
+
+    public boolean isDenied() {
+        return denied;
     }
 
     /** Call when its backlog or its connection has changed. */
