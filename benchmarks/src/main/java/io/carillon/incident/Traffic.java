@@ -4,8 +4,10 @@ import io.carillon.nodes.Nodes;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.cluster.ClusterNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
@@ -16,12 +18,19 @@ import java.util.function.BooleanSupplier;
 /** Runs devices and backends on the calling thread. */
 final class Traffic implements AutoCloseable {
     private static final int CONNECTING_MAX = 200;
+    private static final int BURST = 32;
     private static final long TICK_NANOS = 100_000_000;
     private static final long STALL_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     final Tally tally = new Tally();
     private final List<InetSocketAddress> nodes;
     private final Selector selector;
+
+    /** Polled between any few devices, or the generator itself would be the slow consumer. */
+    private final Selector backendSelector;
+
+    private int served;
+
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(256 << 10);
     private final List<Device> devices = new ArrayList<>();
     private final List<Backend> backends = new ArrayList<>();
@@ -32,6 +41,7 @@ final class Traffic implements AutoCloseable {
     Traffic(Nodes cluster, int deviceCount, int backendCount, int payloadBytes) throws IOException {
         nodes = cluster.nodes().stream().map(ClusterNode::mqtt).toList();
         selector = Selector.open();
+        backendSelector = Selector.open();
         for (int i = 0; i < deviceCount; i++) {
             devices.add(new Device(i, i % backendCount, payloadBytes, tally));
         }
@@ -73,17 +83,23 @@ final class Traffic implements AutoCloseable {
             long progress = tally.acknowledged + tally.delivered;
             int connecting = 0;
             for (Link link : links) {
-                connecting += link.maintain(selector, nodes, connecting < CONNECTING_MAX) ? 1 : 0;
+                connecting +=
+                        link.maintain(
+                                        link instanceof Backend ? backendSelector : selector,
+                                        nodes,
+                                        connecting < CONNECTING_MAX)
+                                ? 1
+                                : 0;
             }
             for (long tick = System.nanoTime(); System.nanoTime() - tick < TICK_NANOS; ) {
                 long due = (long) (rate * (System.nanoTime() - begin) / 1e9);
-                publish((int) (due - offered));
-                offered = due;
-                selector.select(
-                        key ->
-                                ((Link) key.attachment())
-                                        .ready((SocketChannel) key.channel(), scratch),
-                        1);
+                offered += publish(due - offered);
+                int ready =
+                        backendSelector.selectNow(this::serve)
+                                + selector.selectNow(this::serveDevice);
+                if (ready == 0 && offered >= due) {
+                    backendSelector.select(this::serve, 1);
+                }
             }
             if (tally.acknowledged + tally.delivered > progress) {
                 progressNanos = System.nanoTime();
@@ -94,14 +110,37 @@ final class Traffic implements AutoCloseable {
         return (System.nanoTime() - begin) / 1e9;
     }
 
-    private void publish(int count) {
+    /**
+     * Returns how many were offered. When the generator is behind, each device sends several at
+     * once.
+     */
+    private long publish(long owed) {
+        long each = Math.max(1, owed / devices.size());
+        long count = Math.min(BURST, owed);
         for (int i = 0; i < count; i++) {
-            devices.get((nextDevice + i) % devices.size()).publish();
+            Device device = devices.get(nextDevice);
+            nextDevice = (nextDevice + 1) % devices.size();
+            for (long n = 0; n < each; n++) {
+                device.publish();
+            }
+            device.flush();
         }
-        for (int i = 0; i < Math.min(count, devices.size()); i++) {
-            devices.get((nextDevice + i) % devices.size()).flush();
+        return count * each;
+    }
+
+    private void serve(SelectionKey key) {
+        ((Link) key.attachment()).ready((SocketChannel) key.channel(), scratch);
+    }
+
+    private void serveDevice(SelectionKey key) {
+        serve(key);
+        try {
+            if (++served % BURST == 0) {
+                backendSelector.selectNow(this::serve);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        nextDevice = (nextDevice + count) % devices.size();
     }
 
     /**
@@ -139,5 +178,6 @@ final class Traffic implements AutoCloseable {
     public void close() throws IOException {
         links.forEach(Link::close);
         selector.close();
+        backendSelector.close();
     }
 }
