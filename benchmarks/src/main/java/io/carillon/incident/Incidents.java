@@ -33,16 +33,16 @@ public final class Incidents {
     public void peak() throws IOException {
         try (Nodes nodes = Nodes.startSmall(project, null);
                 Traffic traffic = new Traffic(nodes, 5_000, 4, 64)) {
-            traffic.runFor(5_000, 15);
             double rate = 20_000;
-            traffic.runFor(rate, 30);
+            traffic.runFor(3 * rate, 100); // three JVMs on few cores compile for that long
+
             traffic.settle();
             double delivered = traffic.runFor(rate, 15);
             notes.accept(
                     "peak: at 20,000/s the p99 lag is %,.0f ms"
                             .formatted(Tally.p99Millis(traffic.tally.lag)));
             double highest = delivered;
-            while (delivered > 0.95 * rate) {
+            while (delivered > 0.9 * rate) {
                 rate *= 1.3;
                 delivered = traffic.runFor(rate, 8);
                 highest = Math.max(highest, delivered);

@@ -99,17 +99,17 @@ final class BridgeDirection implements RetryWindow.Output {
     /**
      * The brokers are connected.
      *
-     * @param anew whether the sending one has begun a new session: it will give identifiers to new
+     * @param fresh whether the sending one has begun a new session: it will give identifiers to new
      *     messages that the receiving one still knows
      */
-    void begin(Ends connected, boolean anew) {
+    void begin(Ends connected, boolean fresh) {
         ends = connected;
         retrying = false;
-        window.begin(anew);
+        window.begin(fresh);
         MqttClient to = connected.to();
         lowered.clear();
         refusalLogged = false;
-        if (anew) {
+        if (fresh) {
             forgotten.or(unfinished);
             unfinished.clear();
         }
