@@ -167,9 +167,9 @@ final class MosquittoBridgeIT {
             try (BrokerProcess third = again.relaunch().awaitReady()) {
                 remote.start();
                 there.connect();
-                got.addAll(payloads(there, 800));
+                receiveUntil(there, "999", got);
                 publish(third, 1_000, 1_001);
-                got.addAll(payloads(there, 1));
+                receiveUntil(there, "1000", got);
             }
             assertEquals(
                     IntStream.range(0, 1_001).mapToObj(Integer::toString).toList(),
@@ -186,6 +186,13 @@ final class MosquittoBridgeIT {
                 .orTimeout(60, TimeUnit.SECONDS)
                 .join();
         here.disconnect();
+    }
+
+    /** Messages from before the crash may arrive again. */
+    private static void receiveUntil(TestClient client, String last, List<String> got) {
+        while (!got.getLast().equals(last)) {
+            got.add(client.receive().payload());
+        }
     }
 
     /** So many different ones, in the order in which they came first. */

@@ -70,6 +70,7 @@ final class WatchedIT {
                 new Prometheus(folder, targets, Project.files(Project.RULES))) {
             THREE.cluster().awaitCalm(); // else one may not be ready for a moment
             THREE.cluster().nodes().forEach(this::exchange);
+            borrow(THREE.cluster().node(0));
             dashboardsShowSomething(prometheus);
             Set<String> names = new HashSet<>(prometheus.names());
             everyNameIsDocumented(names);
@@ -94,6 +95,18 @@ final class WatchedIT {
                 publisher.publish(Message.of(each, "message " + i, qos));
             }
             subscribers.forEach(subscriber -> subscriber.receive(MESSAGES));
+        }
+    }
+
+    /** Only a queue beyond its share of 64 MiB has the series of the disk budget. */
+    private void borrow(ClusterNode node) {
+        String topic = Names.topic();
+        TestClient offline = connect(node, ClientOptions.durableSession(Names.clientId()));
+        offline.subscribe(topic, 1);
+        offline.disconnect();
+        TestClient publisher = connect(node, ClientOptions.transientSession(Names.clientId()));
+        for (int i = 0; i < 150; i++) {
+            publisher.publish(Message.of(topic, "x".repeat(500_000), 1));
         }
     }
 
