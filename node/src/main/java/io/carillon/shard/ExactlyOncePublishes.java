@@ -131,7 +131,12 @@ final class ExactlyOncePublishes {
                         shard.settings().needsPrincipal(topic, packet.retain())
                                 ? client.principal
                                 : null);
-        Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
+        // A leadership transfer may be abandoned, and the exchange must keep its number then.
+        Receipt receipt =
+                shard.receipt(
+                        outcome ->
+                                shard.whenWritable(
+                                        () -> routed(client, session, exchange, outcome)));
         Runnable route =
                 exchange.isRetry()
                         ? () -> router.retry(publication, selection, receipt)

@@ -118,7 +118,7 @@ public final class Wills {
                     if (outcome.needsRetry()) {
                         postpone(row, selection, true);
                     } else {
-                        forget(row);
+                        shard.whenWritable(() -> forget(row));
                         retry(1);
                     }
                 });
