@@ -53,6 +53,10 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
         loop.execute(() -> Objects.requireNonNull(machine).pause("a transfer begins"));
     }
 
+    void resume() {
+        loop.execute(() -> Objects.requireNonNull(machine).resume());
+    }
+
     void win() {
         loop.execute(() -> Objects.requireNonNull(machine).lead(Objects.requireNonNull(epoch)));
     }

@@ -24,6 +24,8 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
@@ -102,6 +104,24 @@ class LeadershipChangeTest {
     /** Members of shared subscriptions at other shards. */
     private static final class Elsewhere extends NoPublisher {
         private int got;
+        private final List<Long> numbers = new ArrayList<>();
+        private final List<Receipt> receipts = new ArrayList<>();
+
+        @Override
+        public SharedSelection choose(Topic topic) {
+            return SharedSelection.EMPTY;
+        }
+
+        @Override
+        public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
+            publish(publication, receipt);
+        }
+
+        @Override
+        public void publish(Publication publication, Receipt receipt) {
+            numbers.add(publication.sequence().number());
+            receipts.add(receipt);
+        }
 
         @Override
         public SharedSelection choose(TopicFilter filter) {
@@ -470,6 +490,27 @@ class LeadershipChangeTest {
         assertEquals(ReasonCode.SUCCESS, giveMember(group));
         assertEquals(1, elsewhere.got);
         assertEquals(0, anna.sent.stream().filter(Publish.class::isInstance).count());
+    }
+
+    @Test
+    void aRejectionDuringAnAbandonedTransferKeepsItsNumber() {
+        Publish packet =
+                new Publish(TestNode.message("a/b", "x"), QoS.EXACTLY_ONCE, false, true, 1);
+        shards.execute(
+                "anna", attach("anna").attachment(), new SessionCommand.Packets(List.of(packet)));
+        run();
+        log.pause();
+        log.refusal = AppendRefused.Reason.BUSY;
+        elsewhere.receipts.getFirst().done(Reason.WORK_QUEUE_FULL.because("full"));
+        run();
+        log.refusal = null;
+        log.resume();
+        clock.advanceMillis(200);
+        run();
+        shards.execute(
+                "anna", attach("anna").attachment(), new SessionCommand.Packets(List.of(packet)));
+        run();
+        assertEquals(List.of(1L, 1L), elsewhere.numbers);
     }
 
     private @Nullable ReasonCode giveMember(String group) {
