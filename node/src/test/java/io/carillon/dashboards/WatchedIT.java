@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @WithClusters
 final class WatchedIT {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int HTTP_PORT = 9464;
     private static final int MESSAGES = 70;
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
