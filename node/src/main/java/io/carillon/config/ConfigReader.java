@@ -85,6 +85,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
                 Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
         putAllButFile(sets, values, problems);
         Fallbacks.fill(values, hostName, memory);
+        Fallbacks.zone(values, environment, problems);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);
         if (!problems.isEmpty()) {
             explainBlanks(fileName, fileText, problems);

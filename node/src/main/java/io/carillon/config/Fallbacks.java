@@ -4,6 +4,7 @@ import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
@@ -11,11 +12,14 @@ import io.carillon.config.listener.TlsKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Setting;
 import io.carillon.config.schema.Values;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Defaults that depend on the host or on what else is given; those of a key alone are its own. */
@@ -27,6 +31,8 @@ final class Fallbacks {
                     JwtKeys.PUBLIC_KEYS,
                     JwtKeys.SECRET_FILE,
                     WebhookConfig.URL);
+
+    private static final String POD_ZONE = "POD_ZONE";
 
     private Fallbacks() {}
 
@@ -54,6 +60,26 @@ final class Fallbacks {
         bound(values, MqttKeys.MAX_PACKET_SIZE, memory.packetBytesMax());
         size(values, MqttKeys.OUTBOUND_MAX_BYTES, memory.outboundBytes());
         size(values, MqttKeys.SESSIONS_MAX_BYTES, memory.sessionBytes());
+    }
+
+    /**
+     * The Helm chart passes the pod's zone label, which is empty where Kubernetes sets none. The
+     * variable has no {@code CARILLON_} prefix, so that older images ignore it.
+     */
+    static void zone(Values values, Map<String, String> environment, Problems problems) {
+        String zone = environment.getOrDefault(POD_ZONE, "").strip();
+        if (zone.isEmpty() || values.isGiven(ClusterKeys.ZONE.path())) {
+            return;
+        }
+        try {
+            values.put(
+                    new Setting(
+                            ClusterKeys.ZONE.path(),
+                            ClusterKeys.ZONE.type().canonical(zone),
+                            Origin.DEFAULT));
+        } catch (InvalidValue e) {
+            problems.add(Origin.environment(POD_ZONE), String.valueOf(e.getMessage()));
+        }
     }
 
     /** A packet larger than the memory would end the node: it takes the largest that may be. */

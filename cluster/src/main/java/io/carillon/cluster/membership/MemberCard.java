@@ -14,6 +14,8 @@ import java.util.TreeMap;
  * @param shards the number of shards that its data is divided into
  * @param size how many nodes it expects
  * @param zone what may fail together with it; empty if nothing is known
+ * @param zoneDetected true if the zone comes from Kubernetes. Older releases do not see such a
+ *     zone, because they would move replicas in the middle of the upgrade that introduces it
  * @param settings what it has of those that all should share, by key; empty if it does not tell
  * @param featureLevel the highest that its release supports
  */
@@ -25,6 +27,7 @@ public record MemberCard(
         int shards,
         int size,
         String zone,
+        boolean zoneDetected,
         Map<String, String> settings,
         int featureLevel) {
     private static final String FEATURE_LEVEL = "carillon.featureLevel";
@@ -37,6 +40,7 @@ public record MemberCard(
     private static final String SHARDS = "carillon.shards";
     private static final String SIZE = "carillon.size";
     private static final String ZONE = "carillon.zone";
+    private static final String DETECTED_ZONE = "carillon.detectedZone";
     private static final String SETTING = "carillon.setting.";
     private static final int HEX = 16;
 
@@ -44,6 +48,20 @@ public record MemberCard(
         settings = Map.copyOf(settings);
         atLeastOne("the number of shards", shards);
         atLeastOne("the expected size of the cluster", size);
+    }
+
+    /** Of a node whose zone, if any, is configured. */
+    public MemberCard(
+            NodeId node,
+            Incarnation incarnation,
+            HostPort peer,
+            Release release,
+            int shards,
+            int size,
+            String zone,
+            Map<String, String> settings,
+            int featureLevel) {
+        this(node, incarnation, peer, release, shards, size, zone, false, settings, featureLevel);
     }
 
     /** Of a node that tells no settings. */
@@ -69,7 +87,7 @@ public record MemberCard(
         attributes.put(RELEASE, release.toString());
         attributes.put(SHARDS, Integer.toString(shards));
         attributes.put(SIZE, Integer.toString(size));
-        attributes.put(ZONE, zone);
+        attributes.put(zoneDetected ? DETECTED_ZONE : ZONE, zone);
         attributes.put(FEATURE_LEVEL, Integer.toString(featureLevel));
         settings.forEach((key, value) -> attributes.put(SETTING + key, value));
         return attributes;
@@ -91,7 +109,8 @@ public record MemberCard(
                 Release.parse(text(attributes, RELEASE)),
                 Integer.parseInt(text(attributes, SHARDS)),
                 Integer.parseInt(text(attributes, SIZE)),
-                attributes.getOrDefault(ZONE, ""),
+                attributes.getOrDefault(DETECTED_ZONE, attributes.getOrDefault(ZONE, "")),
+                attributes.containsKey(DETECTED_ZONE),
                 settings(attributes),
                 Integer.parseInt(attributes.getOrDefault(FEATURE_LEVEL, "1")));
     }

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class PeerConnector implements MembersListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
     static final long LOOKUP_MILLIS = 2_000;
+    private static final long REPROBE_MILLIS_MIN = 100;
+    private static final long REPROBE_MILLIS_MAX = 1_600;
 
     private final Loop loop;
     private final PeerLinks links;
@@ -110,11 +112,26 @@ public final class PeerConnector implements MembersListener {
      * does not tell, never.
      */
     public void probeProcessEnded(Peer peer, Consumer<Boolean> answer) {
+        probe(peer, REPROBE_MILLIS_MIN, answer);
+    }
+
+    /** Retries with backoff, because a process that is exiting still accepts connections. */
+    private void probe(Peer peer, long delayMillis, Consumer<Boolean> answer) {
+        Consumer<Boolean> retrying =
+                ended -> {
+                    if (ended
+                            || delayMillis > REPROBE_MILLIS_MAX
+                            || searches.containsKey(peer.node())) {
+                        answer.accept(ended);
+                    } else {
+                        loop.schedule(delayMillis, () -> probe(peer, 2 * delayMillis, answer));
+                    }
+                };
         find(
                 peer,
                 found -> {
                     if (!found.isUnresolved()) {
-                        links.probeProcessEnded(found, answer);
+                        links.probeProcessEnded(found, retrying);
                     }
                 });
     }

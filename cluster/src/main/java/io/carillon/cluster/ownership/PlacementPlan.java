@@ -29,11 +29,35 @@ final class PlacementPlan {
     private final Map<NodePlacement, Integer> loads = new HashMap<>();
     private final Map<NodePlacement, Rendezvous> wishes = new HashMap<>();
 
+    /** The zone that is to hold each shard's majority, if any. */
+    private @Nullable String primaryZone;
+
+    private boolean keepsMajorities;
+
     PlacementPlan(int shards, Collection<NodePlacement> takers) {
         this.takers = takers.stream().sorted(BY_VOTER).toList();
         for (int i = 0; i < shards; i++) {
             slots.add(new TreeSet<>(BY_VOTER));
         }
+    }
+
+    /**
+     * Of two zones, only the larger keeps the node quorum without the other, so the shards'
+     * majorities belong there too.
+     */
+    void preferLargerOfTwoZones() {
+        Map<String, Integer> sizes = new HashMap<>();
+        takers.forEach(each -> sizes.merge(each.zone(), 1, Integer::sum));
+        for (Map.Entry<String, Integer> zone : sizes.entrySet()) {
+            if (sizes.size() == 2 && 2 * zone.getValue() > takers.size()) {
+                primaryZone = zone.getKey();
+            }
+        }
+    }
+
+    /** From now on, balancing moves no shard's majority from one known zone to another. */
+    void keepMajorities() {
+        keepsMajorities = true;
     }
 
     List<Voter> voters(int shard) {
@@ -76,6 +100,10 @@ final class PlacementPlan {
                 .min(
                         Comparator.<NodePlacement>comparingInt(
                                         placement -> inZone(shard, placement))
+                                .thenComparing(
+                                        placement ->
+                                                !isPrimary(placement)
+                                                        || inZone(shard, placement) == 0)
                                 .thenComparing(then)
                                 .thenComparingLong(placement -> ~score(shard, placement)))
                 .orElse(null);
@@ -103,7 +131,11 @@ final class PlacementPlan {
             }
             NodePlacement from = mostDispensable(shard, Comparator.comparingInt(placement -> 0));
             NodePlacement to = idlest(shard);
-            if (from != null && to != null && inZone(shard, to) + 1 < inZone(shard, from)) {
+            if (from == null || to == null) {
+                continue;
+            }
+            int surplus = inZone(shard, from) - inZone(shard, to);
+            if (surplus > 1 || (surplus == 1 && size(shard) > 1 && isPrimary(to))) {
                 return move(shard, from, to);
             }
         }
@@ -151,7 +183,16 @@ final class PlacementPlan {
     }
 
     private boolean staysSpread(int shard, NodePlacement from, NodePlacement to) {
-        return from.zone().equals(to.zone()) || inZone(shard, to) + 1 <= inZone(shard, from);
+        if (from.zone().equals(to.zone())) {
+            return true;
+        }
+        boolean pinned = isPrimary(from) || (keepsMajorities && !from.zone().isEmpty());
+        boolean gainsMajority = size(shard) > 1 && 2 * (inZone(shard, to) + 1) > size(shard);
+        return inZone(shard, to) < inZone(shard, from) && !(pinned && gainsMajority);
+    }
+
+    private boolean isPrimary(NodePlacement placement) {
+        return placement.zone().equals(primaryZone);
     }
 
     /** Replicas of the shard in the home's zone. */

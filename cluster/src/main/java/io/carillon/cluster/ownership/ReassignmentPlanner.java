@@ -28,7 +28,18 @@ import org.jspecify.annotations.Nullable;
 public final class ReassignmentPlanner {
     private final ReassignmentSettings settings;
 
+    private final boolean mixedReleases;
+
     public ReassignmentPlanner(ReassignmentSettings settings) {
+        this(settings, false);
+    }
+
+    /**
+     * With {@code mixedReleases}, replicas do not move for zones: another release may move them
+     * back.
+     */
+    public ReassignmentPlanner(ReassignmentSettings settings, boolean mixedReleases) {
+        this.mixedReleases = mixedReleases;
         this.settings = settings;
     }
 
@@ -43,7 +54,7 @@ public final class ReassignmentPlanner {
             Collection<Ownership> shards,
             Collection<NodeState> homes,
             Collection<Reassignment> running) {
-        return new Planning(settings, shards, homes, running).plan();
+        return new Planning(settings, shards, homes, running).plan(mixedReleases);
     }
 
     /** One plan in the making. */
@@ -80,15 +91,35 @@ public final class ReassignmentPlanner {
                                     .toList());
         }
 
-        ReassignmentPlan plan() {
+        ReassignmentPlan plan(boolean mixedReleases) {
             assignReplicas();
+            boolean spread = !mixedReleases && knowsAllZones();
+            if (spread) {
+                placementPlan.preferLargerOfTwoZones();
+            } else {
+                placementPlan.keepMajorities();
+            }
             List<Integer> repairs = repairs();
             repairs.forEach(this::repair);
             int later = Math.max(0, repairs.size() - begin.size() - blocked.size());
             if (repairs.isEmpty()) {
-                improve();
+                improve(spread);
             }
             return new ReassignmentPlan(List.copyOf(begin), later, blocked);
+        }
+
+        /**
+         * False during the rolling restart that introduces zones. The first node with a zone would
+         * otherwise receive a replica of every shard, while the other replicas restart.
+         */
+        private boolean knowsAllZones() {
+            return staying.stream()
+                    .map(homes::get)
+                    .allMatch(
+                            state ->
+                                    state != null
+                                            && state.reachable()
+                                            && !state.placement().zone().isEmpty());
         }
 
         /** As it will be when what runs has ended, without those who don't stay. */
@@ -151,10 +182,11 @@ public final class ReassignmentPlanner {
         }
 
         /** Zones, then loads; where all voters are there, so that nothing is at risk meanwhile. */
-        private void improve() {
+        private void improve(boolean spread) {
             Set<Integer> begun = new TreeSet<>();
             while (running.size() + begin.size() < settings.movesMax()) {
-                PlacementPlan.@Nullable Move move = placementPlan.spread(i -> mayImprove(i, begun));
+                PlacementPlan.@Nullable Move move =
+                        spread ? placementPlan.spread(i -> mayImprove(i, begun)) : null;
                 String reason = "to spread over zones";
                 if (move == null) {
                     move = placementPlan.even(i -> mayImprove(i, begun));

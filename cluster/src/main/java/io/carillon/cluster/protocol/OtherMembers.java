@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The other nodes that are members. On the cluster loop. */
@@ -19,7 +20,7 @@ public final class OtherMembers implements MembersListener {
     private final Members members;
     private final Starts starts;
     private final Map<NodeId, Peer> there = new HashMap<>();
-    private final Set<NodeId> leaving = new HashSet<>();
+    private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
     private Runnable changed = () -> {};
 
     /**
@@ -61,13 +62,18 @@ public final class OtherMembers implements MembersListener {
         return leaving.contains(node);
     }
 
+    /** The members that have announced their shutdown. Any thread. */
+    public Set<NodeId> leaving() {
+        return Set.copyOf(leaving);
+    }
+
     /** Where replicas may be, as far as nodes are there. */
     public List<NodePlacement> homes(NodePlacement self) {
         return Stream.concat(Stream.of(self), there.values().stream().map(OtherMembers::placement))
                 .toList();
     }
 
-    private static NodePlacement placement(Peer peer) {
+    public static NodePlacement placement(Peer peer) {
         return new NodePlacement(new Voter(peer.node(), peer.incarnation().disk()), peer.zone());
     }
 

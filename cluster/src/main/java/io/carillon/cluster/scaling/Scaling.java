@@ -5,6 +5,7 @@ import io.carillon.cluster.Voter;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.CommonSettings;
 import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.MembersListener;
 import io.carillon.cluster.membership.Peer;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
@@ -118,7 +119,8 @@ public final class Scaling {
                                         new ReassignmentSettings(
                                                 replicas(),
                                                 Math.clamp(shards / 4, MOVES_MIN, MOVES_MAX),
-                                                FILL_BYTES_PER_SECOND)),
+                                                FILL_BYTES_PER_SECOND),
+                                        hasMixedReleases()),
                         shards,
                         around.leaders(),
                         this::homes,
@@ -142,6 +144,15 @@ public final class Scaling {
         founders.forEach(founder -> known.add(founder.node()));
         rounds.start();
         look();
+        // At once, or the exit of decommissioned nodes would cost the quorum until the next round.
+        around.members()
+                .listen(
+                        new MembersListener() {
+                            @Override
+                            public void left(Peer peer) {
+                                loop.offer(Scaling.this::count);
+                            }
+                        });
     }
 
     /** Begins nothing more: this node is about to stop. */
@@ -198,6 +209,10 @@ public final class Scaling {
                 : around.leaders().all().stream()
                         .mapToInt(shard -> shard.voters().size())
                         .reduce(most, Math::max);
+    }
+
+    private boolean hasMixedReleases() {
+        return around.members().present().stream().map(Peer::featureLevel).distinct().count() > 1;
     }
 
     /** True if this node is asked to give up its replicas. */
@@ -268,11 +283,7 @@ public final class Scaling {
         }
         loop.schedule(LOOK_MILLIS, this::look);
         inquire();
-        known.addAll(present());
-        around.leaders().all().stream()
-                .flatMap(shard -> shard.voters().stream())
-                .map(Voter::node)
-                .forEach(known::add);
+
         count();
         if (countsUnusedNodes()) {
             around.requests().countNodes(nodes -> loop.offer(() -> confirmSize(nodes)));
@@ -316,6 +327,11 @@ public final class Scaling {
     /** Whoever has departed is counted no longer, once all that are left are there and serve. */
     private void count() {
         Set<NodeId> present = present();
+        known.addAll(present);
+        around.leaders().all().stream()
+                .flatMap(shard -> shard.voters().stream())
+                .map(Voter::node)
+                .forEach(known::add);
         Set<NodeId> departed = scalingState.departed(present);
         Set<NodeId> left = new HashSet<>(known);
         left.removeAll(departed);
@@ -323,7 +339,7 @@ public final class Scaling {
         departed.removeIf(this::holdsAny);
         Members members = around.members();
         int size = Headcount.of(members.configured(), known, departed);
-        if (size < members.size() && size == present.size() && isEachLed()) {
+        if (!stopped && size < members.size() && size == present.size() && isEachLed()) {
             LOG.info("{} have left the cluster permanently", departed);
             members.resize(size);
         }

@@ -38,6 +38,20 @@ class PeerConnectorTest {
     private final PeerConnector reach = new PeerConnector(loop, links(), this::lookUp, met::add);
     private InetSocketAddress known = InetSocketAddress.createUnresolved("n2.example", 1);
     private int asked;
+    private boolean exited;
+
+    @Test
+    void aProcessThatOutlivesTheFirstProbeIsProbedAgain() throws UnknownHostException {
+        known = address(2);
+        List<Boolean> answers = new ArrayList<>();
+        reach.probeProcessEnded(PEER, answers::add);
+        pass(10 * PeerConnector.LOOKUP_MILLIS);
+        reach.probeProcessEnded(PEER, answers::add);
+        pass(0);
+        exited = true;
+        pass(PeerConnector.LOOKUP_MILLIS);
+        assertEquals(List.of(false, true), answers);
+    }
 
     @Test
     void aNameIsLookedUpUntilItIsKnown() throws UnknownHostException {
@@ -104,7 +118,9 @@ class PeerConnectorTest {
 
                     @Override
                     public void probeProcessEnded(
-                            InetSocketAddress address, Consumer<Boolean> told) {}
+                            InetSocketAddress address, Consumer<Boolean> told) {
+                        told.accept(exited);
+                    }
                 };
         PeerListener listener =
                 new PeerListener() {

@@ -51,6 +51,13 @@ public final class Cases {
         return IntStream.range(0, count).mapToObj(i -> placement(i, "zone-" + i % zones)).toList();
     }
 
+    /** A node for each letter, which is its zone; a dash for none. */
+    static List<NodePlacement> inZones(String zones) {
+        return IntStream.range(0, zones.length())
+                .mapToObj(i -> placement(i, zones.substring(i, i + 1).replace("-", "")))
+                .toList();
+    }
+
     static List<Voter> voters(int... nodes) {
         return Arrays.stream(nodes).mapToObj(i -> placement(i).voter()).toList();
     }

@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReassignmentPlannerTest {
     private static final ReassignmentSettings SETTINGS = new ReassignmentSettings(3, 2, 1_000);
@@ -180,6 +181,43 @@ class ReassignmentPlannerTest {
             Set<String> zones = new HashSet<>();
             each.voters().forEach(voter -> zones.add(homes.get(voter.node()).placement().zone()));
             assertEquals(3, zones.size(), each::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aabbcc", "abcabc", "aabbc", "aaabbbccc", "aabbccd"})
+    void replicasMoveOnlyAfterTheRollingRestartThatSetsZones(String zones) {
+        List<NodePlacement> nodes = Cases.inZones(zones);
+        found(16, nodes.size());
+        for (NodePlacement node : nodes) {
+            assertEquals(List.of(), plan().begin());
+            homes.remove(node.node());
+            assertEquals(List.of(), plan().begin());
+            put(node, true, Intent.STAYS);
+        }
+        assertFalse(ZoneTolerance.of(nodes.size(), nodes, 16, shards).survivesZoneLoss());
+        assertTrue(
+                new ReassignmentPlanner(SETTINGS, true)
+                        .plan(shards, homes.values(), List.of())
+                        .isSettled());
+        settle();
+        assertEquals(List.of(), ZoneTolerance.of(nodes.size(), nodes, 16, shards).risks());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aaabb", "bbbaaaa"})
+    void theLargerOfTwoZonesKeepsAllMajorities(String zones) {
+        List<NodePlacement> nodes = Cases.inZones(zones);
+        nodes.forEach(node -> put(node, true, Intent.STAYS));
+        place(16);
+        settle();
+        List<String> risks = ZoneTolerance.of(nodes.size(), nodes, 16, shards).risks();
+        assertEquals(1, risks.size(), risks::toString);
+        assertTrue(risks.getFirst().startsWith("losing zone a"));
+        for (NodePlacement node : nodes) {
+            homes.remove(node.node());
+            assertEquals(List.of(), plan().begin(), "a restart moves nothing");
+            put(node, true, Intent.STAYS);
         }
     }
 

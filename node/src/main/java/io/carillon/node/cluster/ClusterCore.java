@@ -6,9 +6,12 @@ import io.carillon.cluster.membership.Follower;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.OwnPart;
 import io.carillon.cluster.messaging.LateBindings;
+import io.carillon.cluster.ownership.ClusterHealth;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.NodePlacement;
 import io.carillon.cluster.protocol.LiveIncarnations;
+import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.cluster.protocol.Starts;
 import io.carillon.cluster.scaling.OperatorRequests;
 import io.carillon.cluster.scaling.Scaling;
@@ -35,6 +38,7 @@ import io.carillon.storage.Space;
 import io.carillon.topic.DeliveryLoops;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -183,6 +187,30 @@ public final class ClusterCore {
     @Nullable Members members() {
         ClusterProtocols met = protocols;
         return met == null ? null : met.members();
+    }
+
+    /** The cluster's availability at this moment. Any thread. */
+    ClusterHealth health() {
+        ClusterProtocols met = protocols;
+        if (met == null) {
+            return new ClusterHealth(
+                    1, List.of(), Set.of(), Map.of(), leaders().shards(), List.of());
+        }
+        // Before the members: a node that leaves in between must not look like a failed one.
+        Set<NodeId> stopping = met.stopping();
+        List<NodePlacement> present =
+                met.members().present().stream().map(OtherMembers::placement).toList();
+        return new ClusterHealth(
+                met.members().size(),
+                present,
+                stopping,
+                host.links().failures(),
+                leaders().shards(),
+                leaders().all());
+    }
+
+    String zone() {
+        return settings.zone();
     }
 
     private Set<NodeId> counted() {

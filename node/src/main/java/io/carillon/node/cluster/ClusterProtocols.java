@@ -322,6 +322,11 @@ final class ClusterProtocols {
         return scaling;
     }
 
+    /** The members that have announced their shutdown. Any thread. */
+    Set<NodeId> stopping() {
+        return others.leaving();
+    }
+
     Drain drain() {
         return drain;
     }

@@ -26,12 +26,16 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpConnection implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 256 << 10;
+    private static final long CONNECT_MILLIS_MIN = 1_000;
 
     private final UrlTemplate url;
     private final @Nullable SSLContext tls;
@@ -84,7 +89,7 @@ final class HttpConnection implements AutoCloseable {
                 // A server may close an idle connection just as a request is sent.
             }
         }
-        return exchange(connect(), request);
+        return exchange(connect(addresses()), request);
     }
 
     private ResponseReader.Response exchange(Channel open, HttpRequests.Request request)
@@ -114,7 +119,29 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    private Channel connect() throws IOException, InterruptedException {
+    /** Connects to the first address that accepts. They share the connect timeout. */
+    Channel connect(List<InetSocketAddress> addresses) throws IOException, InterruptedException {
+        long millisEach =
+                Math.max(
+                        timeoutMillis / addresses.size(),
+                        Math.min(timeoutMillis, CONNECT_MILLIS_MIN));
+        List<IOException> failures = new ArrayList<>();
+        for (InetSocketAddress address : addresses) {
+            try {
+                return connect(address, millisEach);
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        // A failed handshake explains more than another address that is unreachable.
+        throw failures.stream()
+                .filter(e -> e.getCause() instanceof SSLException)
+                .findFirst()
+                .orElse(failures.getFirst());
+    }
+
+    private Channel connect(InetSocketAddress address, long connectMillis)
+            throws IOException, InterruptedException {
         reader = new ResponseReader();
         SslHandler handshake = tls == null ? null : tlsHandler(tls);
         ChannelFuture connecting =
@@ -124,11 +151,11 @@ final class HttpConnection implements AutoCloseable {
                         .disableResolver()
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                Math.toIntExact(timeoutMillis))
+                                Math.toIntExact(connectMillis))
                         // A server may respond and close before it has read a large body.
                         .option(ChannelOption.AUTO_CLOSE, false)
                         .handler(pipeline(handshake))
-                        .connect(address());
+                        .connect(address);
         channel = connecting.channel();
         try {
             connecting.get();
@@ -142,11 +169,16 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    private InetSocketAddress address() throws IOException {
+    private List<InetSocketAddress> addresses() throws IOException {
         if (proxy != null) {
-            return tls == null ? proxy : InetSocketAddress.createUnresolved(url.host(), url.port());
+            return List.of(
+                    tls == null
+                            ? proxy
+                            : InetSocketAddress.createUnresolved(url.host(), url.port()));
         }
-        return new InetSocketAddress(InetAddress.getAllByName(url.host())[0], url.port());
+        return Arrays.stream(InetAddress.getAllByName(url.host()))
+                .map(each -> new InetSocketAddress(each, url.port()))
+                .toList();
     }
 
     private ChannelInitializer<Channel> pipeline(@Nullable SslHandler handshake) {

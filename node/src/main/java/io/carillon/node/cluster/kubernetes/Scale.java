@@ -96,8 +96,8 @@ record Scale(int wanted, int existing) {
     }
 
     /** Scaling to zero stops the cluster: every node keeps its replicas. */
-    boolean removes(int ordinal) {
-        return wanted > 0 && ordinal >= wanted;
+    boolean removes(int index) {
+        return wanted > 0 && index >= wanted;
     }
 
     /** No more nodes than this can be running. */
