@@ -99,13 +99,19 @@ function managementRequests(plant) {
     TokenService_RevokeToken: { name: 'rpc' },
     post_users: { name: 'rest', generateSecret: true },
     get_users_name: kept,
-    put_users_name: kept,
+    post_users_name_revoke: { name: 'revoked' },
+    post_users_name_reinstate: { name: 'revoked-rest' },
+    RevocationService_RevokeUser: { name: 'revoked' },
+    RevocationService_ReinstateUser: { name: 'revoked-rpc' },
+    put_acl: { rules: [] },
+    AclService_PutAcl: { rules: [] },
+    put_users_name: { ...kept, description: 'put' },
     patch_users_name: { ...kept, description: 'rest' },
     post_users_name_password: { ...kept, generateSecret: true },
     post_users_import: { body: 'name\nimported', generateSecrets: true },
     UserService_CreateUser: { name: 'rpc', generateSecret: true },
     UserService_GetUser: kept,
-    UserService_PutUser: kept,
+    UserService_PutUser: { ...kept, description: 'put' },
     UserService_UpdateUser: { ...kept, description: 'rpc' },
     UserService_RotatePassword: { ...kept, generateSecret: true },
     UserService_ImportUsers: { data: btoa('name\nimported') },
@@ -130,6 +136,7 @@ export async function checkDocument(plant) {
   await plant.call('UserService/AddUser', { name: 'api', password: btoa('a long secret') });
   await plant.call('UserService/CreateUser', { name: 'kept', generateSecret: true });
   await plant.call('GroupService/PutGroup', { name: 'kept' });
+  for (const name of ['revoked-rest', 'revoked-rpc']) await plant.call('RevocationService/RevokeUser', { name });
   await plant.call('ConnectorService/PutSink', { name: 'kept', config: sinkOf(plant) });
   await plant.call('ConnectorService/PutBridge', { name: 'kept', config: bridgeOf(plant) });
   await plant.call('ConnectorService/PutWorkQueue', { name: 'kept', config: { filter: 'unused' } });

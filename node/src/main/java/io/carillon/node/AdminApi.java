@@ -34,6 +34,7 @@ import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.user.AccessAdmin;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.MeasureTraffic;
 import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.ReadTrace;
@@ -47,6 +48,7 @@ import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
+import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
@@ -133,6 +135,10 @@ record AdminApi(
         NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
         AdminServer server = serveGrpc(control, handlers);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
+        core.metadata()
+                .watch(
+                        AccessTables.REVOCATIONS,
+                        _ -> server.loginSessions().endAll(revokedUsers()));
         parts.add("admin API", new Running(server));
         config.admin().tls().ifPresent(tls -> watch(tls, server));
         Optional<AdminHttpConfig> http = config.admin().http();
@@ -141,6 +147,10 @@ record AdminApi(
                 http.isEmpty()
                         ? Optional.empty()
                         : Optional.of(parts.add("console", serveHttp(server, http.get())).url()));
+    }
+
+    private RevokedUsers revokedUsers() {
+        return user -> core.metadata().local(AccessTables.REVOCATIONS).containsKey(user);
     }
 
     private record Running(AdminServer server) implements Reloadable, AutoCloseable {
@@ -168,7 +178,8 @@ record AdminApi(
                     AdminSetup.grpc(
                             config(),
                             core.access().passwords(),
-                            new StoredTokens(core.metadata(), core.time())),
+                            new StoredTokens(core.metadata(), core.time()),
+                            revokedUsers()),
                     control,
                     services(new NodeFanOut(control), handlers),
                     counts,
@@ -212,7 +223,11 @@ record AdminApi(
     private List<BindableService> services(NodeFanOut nodes, Handlers handlers) {
         List<BindableService> services = new ArrayList<>();
         services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
-        services.add(new TokenService(core.metadata(), core.time()));
+        services.add(
+                new TokenService(
+                        core.metadata(),
+                        core.time(),
+                        core.access().passwords().global()::isInFile));
         services.add(new BanService(core.bans(), nodes));
         services.add(
                 new BackupService(
@@ -231,7 +246,8 @@ record AdminApi(
                                 access.stored(),
                                 access.rules(),
                                 access.passwords().globalFile(),
-                                connections.admin())
+                                connections.admin(),
+                                core.shards())
                         .install(handlers, nodes));
         return services;
     }

@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.ApiTokens;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.http.HttpSettings;
@@ -31,7 +32,10 @@ final class AdminSetup {
     private AdminSetup() {}
 
     static AdminSettings grpc(
-            CarillonConfig config, PasswordLogins passwords, ApiTokens apiTokens) {
+            CarillonConfig config,
+            PasswordLogins passwords,
+            ApiTokens apiTokens,
+            RevokedUsers revoked) {
         AdminConfig admin = config.admin();
         return new AdminSettings(
                 admin.bind().toSocketAddress(),
@@ -48,6 +52,7 @@ final class AdminSetup {
                                                 tls.clientCa())),
                 roles(admin.tls().map(AdminTlsConfig::clients).orElse(Map.of())),
                 admin.users().isEmpty() ? AdminUsers.NONE : users(admin, passwords.operatorCheck()),
+                revoked,
                 proxies(admin));
     }
 

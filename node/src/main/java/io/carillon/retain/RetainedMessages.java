@@ -302,6 +302,29 @@ public final class RetainedMessages {
         return new Page(rows, null);
     }
 
+    /**
+     * Reads a page of all messages, including those below {@code $}, which no one filter matches.
+     */
+    public Page readAll(@Nullable Topic after, int rowsMax, long bytesMax) {
+        makeReadable();
+        List<RetainedRow> rows = new ArrayList<>();
+        long bytes = 0;
+        byte[] start = RetainedKeys.shard(shard);
+        try (Cursor cursor = store.cursor(SPACE, start, RetainedKeys.shard(shard + 1))) {
+            for (boolean more = cursor.seek(after == null ? start : keyAfter(after));
+                    more;
+                    more = cursor.next()) {
+                RetainedRow row = Rows.decodeRetained(cursor.value());
+                rows.add(row);
+                bytes += row.message().bytes();
+                if (rows.size() >= rowsMax || bytes >= bytesMax) {
+                    return new Page(rows, row.message().topic());
+                }
+            }
+        }
+        return new Page(rows, null);
+    }
+
     /** Writes changes; for the shard's records. */
     public static void apply(int shard, RetainedChanged changed, Batch batch) {
         for (RetainedChange change : changed.changes()) {

@@ -22,6 +22,7 @@ import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.SendScheduler;
+import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
@@ -60,6 +61,7 @@ public final class LeaderAdmin {
     private final ClientCommands commands;
     private final DelayedMessages delayed;
     private final WorkQueues workQueues;
+    private final RetainedStore retained;
 
     LeaderAdmin(
             ShardContext shard,
@@ -69,7 +71,9 @@ public final class LeaderAdmin {
             QueueWriter queueing,
             ClientCommands commands,
             DelayedMessages delayed,
-            WorkQueues workQueues) {
+            WorkQueues workQueues,
+            RetainedStore retained) {
+        this.retained = retained;
         this.workQueues = workQueues;
         this.delayed = delayed;
         this.commands = commands;
@@ -86,6 +90,10 @@ public final class LeaderAdmin {
 
     public WorkQueues workQueues() {
         return workQueues;
+    }
+
+    public UserData dataOf(String user, boolean dryRun) {
+        return new UserData(user, dryRun, shard, sessions, attachments, delayed, retained);
     }
 
     public LeaderSubscriptions subscriptions() {

@@ -193,7 +193,15 @@ final class Leadership {
     /** The operators' side. */
     LeaderAdmin supervision() {
         return new LeaderAdmin(
-                context, sessions, attachments, scheduler, queueing, commands, delayed, workQueues);
+                context,
+                sessions,
+                attachments,
+                scheduler,
+                queueing,
+                commands,
+                delayed,
+                workQueues,
+                retaining);
     }
 
     /** The side of state that comes from other brokers. */

@@ -26,6 +26,7 @@ import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.RebalanceServiceGrpc;
+import io.carillon.api.v1.RevocationServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.api.v1.TopicServiceGrpc;
@@ -81,6 +82,7 @@ public final class Permissions {
                 GroupServiceGrpc.getGetGroupMethod(),
                 UserServiceGrpc.getGetUserMethod(),
                 BanServiceGrpc.getListBansMethod(),
+                RevocationServiceGrpc.getListRevocationsMethod(),
                 BridgeServiceGrpc.getListBridgesMethod(),
                 SinkServiceGrpc.getListSinksMethod(),
                 ConnectorServiceGrpc.getListConnectorsMethod(),
@@ -147,6 +149,8 @@ public final class Permissions {
                 TokenServiceGrpc.getCreateTokenMethod(),
                 TokenServiceGrpc.getPutTokenMethod(),
                 TokenServiceGrpc.getRevokeTokenMethod(),
+                RevocationServiceGrpc.getRevokeUserMethod(),
+                RevocationServiceGrpc.getReinstateUserMethod(),
                 SinkServiceGrpc.getGetDeadLetterMethod(),
                 DeadLetterServiceGrpc.getGetDeadLetterMethod(),
                 SinkServiceGrpc.getPurgeDeadLettersMethod(),

@@ -98,7 +98,8 @@ public final class AdminServer implements AutoCloseable {
                         settings.users(),
                         settings.proxies());
         LoginSessions sessions = new LoginSessions(new NodeFanOut(control), InstantSource.system());
-        Services services = new Services(control, nodeServices, login, sessions, counts);
+        Services services =
+                new Services(control, nodeServices, login, sessions, settings.revoked(), counts);
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
         EventLoopGroup loop = HttpServers.newLoop("admin-io");

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.ApiTokens;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.pem.KeyPassword;
@@ -25,6 +26,7 @@ public record AdminSettings(
         Optional<Tls> tls,
         Map<String, Role> certificates,
         AdminUsers users,
+        RevokedUsers revoked,
         TrustedProxies proxies) {
     /**
      * Files in PEM.

@@ -5,6 +5,7 @@ import io.carillon.api.access.Audit;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.Permissions;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc;
@@ -38,6 +39,7 @@ final class AuthInterceptor implements ServerInterceptor {
 
     private final Login login;
     private final LoginSessions sessions;
+    private final RevokedUsers revoked;
     private final AdminCounts counts;
     private final Consumer<SocketAddress> known;
 
@@ -47,10 +49,12 @@ final class AuthInterceptor implements ServerInterceptor {
     AuthInterceptor(
             Login login,
             LoginSessions sessions,
+            RevokedUsers revoked,
             AdminCounts counts,
             Consumer<SocketAddress> known) {
         this.login = login;
         this.sessions = sessions;
+        this.revoked = revoked;
         this.counts = counts;
         this.known = known;
     }
@@ -64,10 +68,11 @@ final class AuthInterceptor implements ServerInterceptor {
         try {
             SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
             String authorization = Objects.requireNonNullElse(headers.get(Login.AUTHORIZATION), "");
-            Caller caller =
+            Caller authenticated =
                     LoginSessions.isSession(authorization)
                             ? sessions.find(authorization, login.proxies().describe(from, headers))
                             : login.find(headers, call.getAttributes());
+            Caller caller = revoked.guard(authenticated);
             if (from != null) {
                 known.accept(from);
             }

@@ -7,6 +7,7 @@ import com.google.protobuf.Timestamp;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.between.VerifiedLogin;
 import io.carillon.api.between.VerifyLogin;
@@ -72,6 +73,11 @@ public final class LoginSessions {
                 .setToken(token)
                 .setExpires(Timestamp.newBuilder().setSeconds(expires.getEpochSecond()))
                 .build();
+    }
+
+    /** Ends these users' sessions, so that reinstating a user does not revive them. */
+    public synchronized void endAll(RevokedUsers revoked) {
+        sessions.values().removeIf(session -> revoked.coversCaller(session.caller.name()));
     }
 
     static boolean isSession(String authorization) {

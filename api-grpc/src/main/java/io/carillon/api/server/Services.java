@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import io.carillon.api.BrokerControl;
 import io.carillon.api.access.Login;
+import io.carillon.api.access.RevokedUsers;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -17,6 +18,7 @@ record Services(
         List<BindableService> nodeServices,
         Login login,
         LoginSessions sessions,
+        RevokedUsers revoked,
         AdminCounts counts) {
 
     /**
@@ -28,7 +30,11 @@ record Services(
         socket.pipeline().addLast(entrance);
         AuthInterceptor check =
                 new AuthInterceptor(
-                        login, sessions, counts, socket.pipeline()::fireUserEventTriggered);
+                        login,
+                        sessions,
+                        revoked,
+                        counts,
+                        socket.pipeline()::fireUserEventTriggered);
         NodeFanOut nodes = new NodeFanOut(control);
         Stream<BindableService> builtIn =
                 Stream.of(

@@ -36,6 +36,12 @@ public final class UserImportReport {
         }
     }
 
+    public synchronized void warn(String warning) {
+        if (report.getWarningsCount() < ERRORS_MAX && !report.getWarningsList().contains(warning)) {
+            report.addWarnings(warning);
+        }
+    }
+
     synchronized void ignore(String field) {
         if (!field.isEmpty()
                 && report.getIgnoredFieldsCount() < IGNORED_MAX
@@ -49,6 +55,7 @@ public final class UserImportReport {
         report.setCreated(report.getCreated() + batch.getCreated())
                 .setUpdated(report.getUpdated() + batch.getUpdated())
                 .setSkipped(report.getSkipped() + batch.getSkipped());
+        batch.getWarningsList().forEach(this::warn);
         batch.getErrorsList().forEach(error -> fail(error.getLine(), error.getMessage()));
     }
 

@@ -9,6 +9,7 @@ import com.google.rpc.ErrorInfo;
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.LocalToken;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.v1.Cluster;
@@ -68,6 +69,7 @@ final class AdminServerTest {
                                 Optional.empty(),
                                 Map.of(),
                                 AdminUsers.NONE,
+                                RevokedUsers.NONE,
                                 new TrustedProxies(_ -> false)),
                         node,
                         List.of(),

@@ -63,6 +63,12 @@ public final class StoredTokens implements ApiTokens {
                 row.map(StoredTokens::decode)
                         .filter(each -> each.getSha256().equals(sha256))
                         .map(StoredToken::getToken);
+        if (token.isPresent() && !token.get().getInvalidated().isEmpty()) {
+            throw new Refused(
+                    Code.UNAUTHENTICATED,
+                    "the token %s is invalid because %s; ask an admin for a new one"
+                            .formatted(name, token.get().getInvalidated()));
+        }
         if (token.isPresent() && isExpired(token.get(), clock)) {
             throw new Refused(
                     Code.UNAUTHENTICATED,

@@ -16,6 +16,7 @@ import io.carillon.api.v1.PutTokenResponse;
 import io.carillon.api.v1.RevokeTokenRequest;
 import io.carillon.api.v1.RevokeTokenResponse;
 import io.carillon.api.v1.TokenServiceGrpc;
+import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The gRPC service for API tokens. */
@@ -44,11 +46,13 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
 
     private final MetadataStore store;
     private final InstantSource clock;
+    private final Predicate<String> isFileUser;
     private final SecureRandom random = new SecureRandom();
 
-    public TokenService(MetadataStore store, InstantSource clock) {
+    public TokenService(MetadataStore store, InstantSource clock, Predicate<String> isFileUser) {
         this.store = store;
         this.clock = clock;
+        this.isFileUser = isFileUser;
     }
 
     @Override
@@ -105,6 +109,15 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
             response.setSecret(generate());
             next.setSha256(TokenFile.sha256(response.getSecret()));
         }
+        boolean newSecret = !next.getSha256().equals(before.getSha256());
+        if (newSecret) {
+            // The caller knows the new secret, so revoking the caller must invalidate it.
+            next.getTokenBuilder().clearInvalidated().setCreatedBy(Reply.caller().name());
+        }
+        if (newSecret || !request.getUser().equals(before.getToken().getUser())) {
+            next.setAwaitsUser(
+                    store.features().isAtLeast(FeatureLevel.V3) && isMissing(request.getUser()));
+        }
         StoredToken stored = next.build();
         if (!request.getDryRun() && !stored.equals(before)) {
             long revision = row.map(MetadataRow::revision).orElse(MetadataWrite.ABSENT);
@@ -114,6 +127,12 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
                                     .ifRevision(revision)));
         }
         return response.setToken(describe(stored)).setChanged(!stored.equals(before)).build();
+    }
+
+    private boolean isMissing(String user) throws Refused {
+        return !user.isEmpty()
+                && !isFileUser.test(user)
+                && MetadataCalls.await(store.get(AccessTables.USERS, user)).isEmpty();
     }
 
     private RevokeTokenResponse revoke(String name) throws Refused {

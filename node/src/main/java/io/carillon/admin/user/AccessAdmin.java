@@ -2,7 +2,9 @@ package io.carillon.admin.user;
 
 import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.between.CountUserSessions;
 import io.carillon.api.between.PreviewAccess;
+import io.carillon.api.between.PurgeUser;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.AccessImpact;
 import io.carillon.auth.Access;
@@ -12,6 +14,7 @@ import io.carillon.auth.stored.ProposedChange;
 import io.carillon.auth.stored.StoredAccess;
 import io.carillon.config.CarillonConfig;
 import io.carillon.net.ConnectionAdmin;
+import io.carillon.shard.Shards;
 import io.grpc.BindableService;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,7 +27,8 @@ public record AccessAdmin(
         StoredAccess stored,
         ListenerAcls acls,
         Optional<PasswordFileEdits> passwordFile,
-        ConnectionAdmin connections) {
+        ConnectionAdmin connections,
+        Shards shards) {
     /** Registers the handlers and returns the services. */
     public List<BindableService> install(Handlers handlers, NodeFanOut nodes) {
         new UserAnswers(passwordFile).register(handlers);
@@ -32,6 +36,10 @@ public record AccessAdmin(
                 .register(handlers);
         handlers.on(PreviewAccess.class, request -> preview(request, nodes));
 
+        SessionOwners owners = new SessionOwners(shards);
+        UserPurge purge = new UserPurge(nodes, shards, owners);
+        handlers.on(CountUserSessions.class, owners::count);
+        handlers.on(PurgeUser.class, purge::handle);
         DryRuns dryRuns = new DryRuns(nodes);
         GlobalRows rows = new GlobalRows(stored.store(), dryRuns);
         UserChanges users =
@@ -40,10 +48,16 @@ public record AccessAdmin(
                                 stored.store(),
                                 passwordFile,
                                 new NodeFiles(nodes),
+                                new NewNames(
+                                        stored.store(),
+                                        nodes,
+                                        shards.count(),
+                                        config.admin().users()),
                                 InstantSource.system()),
                         dryRuns);
         return List.of(
                 new UserApi(nodes, users),
+                new RevocationApi(stored.store(), users.users(), purge),
                 new GroupApi(rows),
                 new AclApi(nodes, new AclChanges(rows, users, config, acls.files())));
     }

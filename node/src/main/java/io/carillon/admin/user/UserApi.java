@@ -1,5 +1,6 @@
 package io.carillon.admin.user;
 
+import io.carillon.admin.token.UserTokens;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.Permissions;
 import io.carillon.api.server.NodeFanOut;
@@ -71,7 +72,12 @@ final class UserApi extends UserServiceImplBase {
     @Override
     public void rotatePassword(
             RotatePasswordRequest request, StreamObserver<PutUserResponse> caller) {
-        Reply.one(caller, () -> changes.rotate(request));
+        Reply.one(
+                caller,
+                () ->
+                        changes.rotate(request).toBuilder()
+                                .addAllWarnings(afterReset(request.getName()))
+                                .build());
     }
 
     @Override
@@ -94,7 +100,9 @@ final class UserApi extends UserServiceImplBase {
                 () ->
                         isFileOnly()
                                 ? users.files().setPassword(request)
-                                : committed(changes.setPassword(request)));
+                                : committed(changes.setPassword(request)).toBuilder()
+                                        .addAllWarnings(afterReset(request.getName()))
+                                        .build());
     }
 
     @Override
@@ -117,9 +125,21 @@ final class UserApi extends UserServiceImplBase {
         return !users.isAvailable() && users.file().isPresent();
     }
 
+    private List<String> afterReset(String name) {
+        return new UserTokens(users.store())
+                .knownTo(name).stream()
+                        .map(
+                                token ->
+                                        "the API token %s of user %s does not depend on the password; if it has leaked too, run carillonctl token revoke"
+                                                .formatted(token.getName(), name))
+                        .toList();
+    }
+
     private ChangeUserResponse committed(List<String> lagging) {
-        ChangeUserResponse.Builder done =
-                ChangeUserResponse.newBuilder().addAllLaggingNodes(lagging);
+        return committed(ChangeUserResponse.newBuilder().addAllLaggingNodes(lagging));
+    }
+
+    private ChangeUserResponse committed(ChangeUserResponse.Builder done) {
         nodes.names().stream().sorted().forEach(node -> done.addNodesBuilder().setNode(node));
         return done.build();
     }

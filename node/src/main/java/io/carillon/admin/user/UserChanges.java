@@ -2,8 +2,10 @@ package io.carillon.admin.user;
 
 import com.google.protobuf.util.Durations;
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.token.UserTokens;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AddUserRequest;
+import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.PutUserRequest;
 import io.carillon.api.v1.PutUserResponse;
@@ -15,11 +17,13 @@ import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.User;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredUser;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -168,8 +172,8 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                 });
     }
 
-    /** Adds the user to the password file if there is one. Returns the lagging nodes. */
-    List<String> add(AddUserRequest request) throws Refused {
+    /** Adds the user to the password file if there is one. */
+    ChangeUserResponse.Builder add(AddUserRequest request) throws Refused {
         users.requireAvailable();
         String name = request.getName();
         boolean toFile = users.file().isPresent();
@@ -184,16 +188,23 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                     if (before.exists()) {
                         throw UserChecks.exists(name);
                     }
+                    ChangeUserResponse.Builder done = ChangeUserResponse.newBuilder();
                     if (request.getValidateOnly()) {
-                        return List.of();
+                        return done;
                     }
                     List<String> hashes =
                             UserChecks.password(request.getPassword())
                                     .hash(request.getScram(), Optional.empty());
-                    return users.commit(
-                                    before,
-                                    toFile ? before.inFile(hashes) : before.withHashes(hashes))
-                            .laggingNodes();
+                    done.addAllWarnings(users.newNames().before(List.of(name), false));
+                    done.addAllLaggingNodes(
+                            users.commit(
+                                            before,
+                                            toFile
+                                                    ? before.inFile(hashes)
+                                                    : before.withHashes(hashes))
+                                    .laggingNodes());
+                    users.newNames().after(List.of(name));
+                    return done;
                 });
     }
 
@@ -230,9 +241,16 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
             throw UserChecks.notFound(name);
         }
         List<String> lagging = List.of();
+        // Otherwise this waits for the name's reuse, so that a restored user keeps its tokens.
+        if (inFile || !users.store().features().isAtLeast(FeatureLevel.V3)) {
+            if (inFile) {
+                users.checkFile(name);
+            }
+            UserTokens tokens = new UserTokens(users.newNames().store());
+            tokens.invalidate(tokens.of(Set.of(name)), "its user was removed");
+        }
         // The file first: without its row, a disabled user of the file would be enabled.
         if (inFile) {
-            users.checkFile(name);
             lagging =
                     Conflicts.retry(() -> users.editFile(name, users.fileHashes(name), List.of()));
         }
@@ -262,6 +280,11 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                         .setUser(users.describe(after))
                         .setCreated(!before.exists())
                         .setChanged(!before.exists() || !after.equals(before));
+        if (done.getCreated()) {
+            done.addAllWarnings(users.newNames().before(List.of(name), dryRun));
+        } else if (done.getUser().hasRevocation()) {
+            done.addWarnings(RevocationApi.stillRevoked(name));
+        }
         if (done.getChanged() && dryRun) {
             done.setImpact(dryRuns.impactOf(after.write()));
         } else if (done.getChanged()) {
@@ -269,6 +292,9 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
             done.addAllLaggingNodes(commit.laggingNodes())
                     .getUserBuilder()
                     .setRevision(commit.revision());
+            if (done.getCreated()) {
+                users.newNames().after(List.of(name));
+            }
         }
         return done;
     }

@@ -103,10 +103,14 @@ final class UserImport {
                                 : lookups.stream().map(this::plan))
                         .flatMap(Optional::stream)
                         .toList();
+        List<String> created =
+                changes.stream().filter(Change::isNew).map(change -> change.user().name()).toList();
+        users.newNames().before(created, request.getDryRun()).forEach(report::warn);
         if (request.getDryRun()) {
             changes.forEach(change -> report.imported(change.user().name(), change.isNew(), ""));
         } else {
             commit(changes);
+            users.newNames().after(created);
         }
     }
 

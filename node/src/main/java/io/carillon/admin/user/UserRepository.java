@@ -29,6 +29,7 @@ record UserRepository(
         MetadataStore store,
         Optional<PasswordFileEdits> file,
         NodeFiles files,
+        NewNames newNames,
         InstantSource clock) {
     private static final int EDITS_PRUNED = 1_000;
 
@@ -80,7 +81,7 @@ record UserRepository(
         if (row.overlapEndMillis() > clock.millis()) {
             view.setOverlapEnds(Timestamps.fromMillis(row.overlapEndMillis()));
         }
-        return view;
+        return RevocationApi.annotate(store, view);
     }
 
     /** Commits the difference. The row comes first, so that an overlap leaves no gap. */

@@ -38,7 +38,13 @@ final class UserSearch {
         ListUsersResponse.Builder page = ListUsersResponse.newBuilder();
         if (users.file().isPresent() && matches(StoredUser.EMPTY) && !request.getStoredOnly()) {
             ListUsersResponse inFiles = users.files().list(request);
-            inFiles.getUsersList().forEach(user -> found.put(user.getName(), user));
+            inFiles.getUsersList()
+                    .forEach(
+                            user ->
+                                    found.put(
+                                            user.getName(),
+                                            RevocationApi.annotate(users.store(), user.toBuilder())
+                                                    .build()));
             horizon = inFiles.getNextPageToken();
             page.addAllMissingNodes(inFiles.getMissingNodesList());
         }

@@ -7,6 +7,7 @@ import io.carillon.auth.acl.StoredRules;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataTable;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class AccessPolicy implements StoredRules {
     }
 
     private final Map<String, Group> groups = new ConcurrentHashMap<>();
+    private final Set<String> revoked = ConcurrentHashMap.newKeySet();
     private final AtomicLong generation = new AtomicLong();
     private volatile Group everyone = Group.NONE;
     private volatile StoredSettings settings = StoredSettings.decode(null);
@@ -31,7 +33,13 @@ public final class AccessPolicy implements StoredRules {
 
     /** Applies a row of a global table; null for a deleted row. */
     void apply(MetadataTable table, String key, byte @Nullable [] value) {
-        if (table.equals(AccessTables.GROUPS)) {
+        if (table.equals(AccessTables.REVOCATIONS)) {
+            if (value == null) {
+                revoked.remove(key);
+            } else {
+                revoked.add(key);
+            }
+        } else if (table.equals(AccessTables.GROUPS)) {
             groups.compute(key, (_, _) -> value == null ? null : compile("group " + key, value));
         } else if (key.equals(AccessTables.ACL)) {
             everyone = compile("global ACL", value);
@@ -40,7 +48,11 @@ public final class AccessPolicy implements StoredRules {
         } else {
             return;
         }
-        restricts = settings.denyByDefault() || !everyone.rules().isEmpty() || !groups.isEmpty();
+        restricts =
+                settings.denyByDefault()
+                        || !everyone.rules().isEmpty()
+                        || !groups.isEmpty()
+                        || !revoked.isEmpty();
         permissionsChanged();
     }
 
@@ -71,6 +83,7 @@ public final class AccessPolicy implements StoredRules {
     AccessPolicy copy() {
         AccessPolicy copy = new AccessPolicy();
         copy.groups.putAll(groups);
+        copy.revoked.addAll(revoked);
         copy.everyone = everyone;
         copy.settings = settings;
         copy.restricts = restricts;
@@ -83,6 +96,9 @@ public final class AccessPolicy implements StoredRules {
 
     /** Why the client must not be connected, or null. */
     public @Nullable String whyDenied(Identity identity) {
+        if (isRevoked(identity.userName())) {
+            return "user " + identity.userName() + " is revoked";
+        }
         if (settings.denyAnonymous() && identity.proof().isAnonymous()) {
             return "anonymous access is turned off";
         }
@@ -98,6 +114,10 @@ public final class AccessPolicy implements StoredRules {
             }
         }
         return everyone.denial();
+    }
+
+    public boolean isRevoked(@Nullable String user) {
+        return user != null && revoked.contains(user);
     }
 
     public boolean deniesAnonymous() {

@@ -15,6 +15,11 @@ public final class AccessTables {
     /** {@link StoredGroup} by name. */
     public static final MetadataTable GROUPS = MetadataTable.global("groups");
 
+    /**
+     * By user name. A row revokes the user even if its value, a note for operators, is unreadable.
+     */
+    public static final MetadataTable REVOCATIONS = MetadataTable.global("revocations");
+
     /** See {@link PasswordFileEdits}. */
     public static final MetadataTable FILE_EDITS = MetadataTable.global("password-file-edits");
 

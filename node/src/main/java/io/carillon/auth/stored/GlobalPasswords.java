@@ -77,9 +77,18 @@ public final class GlobalPasswords implements UserSource {
             return List.of();
         }
         User previous = state.previous();
-        return previous != null && stored.nowMillis() < state.overlapEndMillis()
+        return previous != null
+                        && stored.nowMillis() < state.overlapEndMillis()
+                        && (current.equals(state.password()) || isFromRotation(current))
                 ? List.of(current, previous)
                 : List.of(current);
+    }
+
+    /** A password that was set in the file by hand is a reset, which ends the overlap. */
+    private boolean isFromRotation(User inFile) {
+        MetadataRow edit = stored.store().local(AccessTables.FILE_EDITS).get(inFile.name());
+        return edit != null
+                && FileEdit.decode(edit.value()).original() == inFile.texts().hashCode();
     }
 
     @Override

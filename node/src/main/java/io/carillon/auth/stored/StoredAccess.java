@@ -39,7 +39,8 @@ public final class StoredAccess implements AccountCheck {
                         65_536);
         accounts = new AccountCache(store, recentMax, this::userChanged);
         store.watch(AccessTables.USERS, accounts);
-        for (MetadataTable table : List.of(AccessTables.ACCESS, AccessTables.GROUPS)) {
+        for (MetadataTable table :
+                List.of(AccessTables.ACCESS, AccessTables.GROUPS, AccessTables.REVOCATIONS)) {
             store.watch(table, keys -> globalsChanged(table, keys));
         }
     }

@@ -16,12 +16,13 @@ final class DryRun {
     boolean enabled;
 
     void report(Carillonctl ctl, AccessChange change, String done) {
-        change.getWarningsList().forEach(warning -> ctl.out().note("Warning: " + warning));
+        warn(ctl, change.getWarningsList());
         noteLagging(ctl, change.getLaggingNodesList());
         report(ctl, change, change.getChanged(), change.getImpact(), done);
     }
 
     void report(Carillonctl ctl, PutUserResponse change, String done) {
+        warn(ctl, change.getWarningsList());
         noteLagging(ctl, change.getLaggingNodesList());
         report(ctl, change, change.getChanged(), change.getImpact(), done);
     }
@@ -64,5 +65,9 @@ final class DryRun {
         if (!nodes.isEmpty()) {
             ctl.out().note("Committed. These nodes will catch up: " + String.join(", ", nodes));
         }
+    }
+
+    static void warn(Carillonctl ctl, List<String> warnings) {
+        warnings.forEach(warning -> ctl.out().note("Warning: " + warning));
     }
 }

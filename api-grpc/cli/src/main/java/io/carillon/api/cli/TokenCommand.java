@@ -101,12 +101,12 @@ final class TokenCommand {
         Table table =
                 new Table("!TOKEN", "ROLE", "USER", "EXPIRES", "-CREATED", "-BY", "DESCRIPTION");
         for (ApiToken token : found.getTokensList()) {
-            String expires = token.hasExpires() ? Texts.time(token.getExpires()) : "never";
+
             table.row(
                     token.getName(),
                     token.getRole(),
                     token.getUser(),
-                    token.getExpired() ? Cell.bad("expired") : expires,
+                    expiry(token),
                     Texts.time(token.getCreated()),
                     token.getCreatedBy(),
                     token.getDescription());
@@ -127,5 +127,15 @@ final class TokenCommand {
 
     private TokenServiceGrpc.TokenServiceBlockingStub stub() {
         return TokenServiceGrpc.newBlockingStub(ctl.calls());
+    }
+
+    private static Object expiry(ApiToken token) {
+        if (!token.getInvalidated().isEmpty()) {
+            return Cell.bad("invalid: " + token.getInvalidated());
+        }
+        if (token.getExpired()) {
+            return Cell.bad("expired");
+        }
+        return token.hasExpires() ? Texts.time(token.getExpires()) : "never";
     }
 }

@@ -40,7 +40,12 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "user",
         description = "Manages users on all nodes.",
-        subcommands = UserImportCommand.class)
+        subcommands = {
+            UserImportCommand.class,
+            RevocationCommands.Revoke.class,
+            RevocationCommands.Reinstate.class,
+            RevocationCommands.ListRevoked.class
+        })
 final class UserCommand {
     private static final int FAILED = 1;
 
@@ -105,6 +110,9 @@ final class UserCommand {
     }
 
     private static Cell state(User user) {
+        if (user.hasRevocation()) {
+            return Cell.bad("revoked");
+        }
         if (user.getDisabled()) {
             return Cell.bad("disabled");
         }
@@ -263,6 +271,7 @@ final class UserCommand {
 
     /** A secret is alone on standard output, for scripts. */
     private int report(PutUserResponse done, String sentence) {
+        DryRun.warn(ctl, done.getWarningsList());
         DryRun.noteLagging(ctl, done.getLaggingNodesList());
         if (!done.getSecret().isEmpty()) {
             ctl.out().note(sentence + " Save its secret now; it cannot be shown again.");
@@ -315,6 +324,7 @@ final class UserCommand {
     }
 
     private int tell(ChangeUserResponse done, String what) {
+        DryRun.warn(ctl, done.getWarningsList());
         DryRun.noteLagging(ctl, done.getLaggingNodesList());
         int failed = noteFailures(done);
         int changed = done.getNodesCount() - failed;

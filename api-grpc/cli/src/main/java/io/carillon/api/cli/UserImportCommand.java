@@ -89,6 +89,7 @@ final class UserImportCommand implements Callable<Integer> {
                                                 + error.getLine()
                                                 + ": "
                                                 + error.getMessage()));
+        DryRun.warn(parent.ctl, done.getWarningsList());
         if (done.getIgnoredFieldsCount() > 0) {
             out.note("Ignored fields: " + String.join(", ", done.getIgnoredFieldsList()));
         }

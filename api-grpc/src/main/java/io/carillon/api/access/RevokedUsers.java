@@ -1,0 +1,40 @@
+package io.carillon.api.access;
+
+import io.carillon.api.Refused;
+
+/** Locks revoked users out of the admin API, however they authenticate. Never blocks. */
+@FunctionalInterface
+public interface RevokedUsers {
+    RevokedUsers NONE = _ -> false;
+
+    boolean contains(String user);
+
+    /** Whether a name of the audit log is revoked. The node's own token never is. */
+    default boolean coversCaller(String name) {
+        String singleSignOn = "sso:";
+        return !name.equals("local")
+                && (contains(name)
+                        || (name.startsWith(singleSignOn)
+                                && contains(name.substring(singleSignOn.length()))));
+    }
+
+    /** Rejects a revoked caller now, and whenever its open streams check their credentials. */
+    default Caller guard(Caller caller) throws Refused {
+        check(caller);
+        return new Caller(
+                caller.name(),
+                caller.role(),
+                caller.address(),
+                () -> {
+                    check(caller);
+                    return caller.credentials().currentRole();
+                },
+                caller.publisher());
+    }
+
+    private void check(Caller caller) throws Refused {
+        if (coversCaller(caller.name())) {
+            throw Login.revoked("user " + caller.name() + " is revoked");
+        }
+    }
+}

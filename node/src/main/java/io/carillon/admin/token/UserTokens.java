@@ -1,0 +1,96 @@
+package io.carillon.admin.token;
+
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.access.RevokedUsers;
+import io.carillon.api.between.StoredToken;
+import io.carillon.api.v1.ApiToken;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The API tokens that belong to users. An invalidated token keeps its row, so that applying its
+ * digest again does not revive it. Blocks.
+ */
+public record UserTokens(MetadataStore store) {
+    /** The valid tokens that publish as a user. */
+    public List<ApiToken> of(Set<String> users) {
+        return valid(each -> users.contains(each.getToken().getUser()));
+    }
+
+    /** Those of them that were issued for an earlier user of the same name. */
+    public List<ApiToken> ofPredecessors(Set<String> users) {
+        return valid(each -> users.contains(each.getToken().getUser()) && !each.getAwaitsUser());
+    }
+
+    /**
+     * The valid tokens whose secrets a user may know: also those it issued, directly or with
+     * another token.
+     */
+    public List<ApiToken> knownTo(String user) {
+        Set<String> callers = new HashSet<>(Set.of(user));
+        RevokedUsers issuers = callers::contains;
+        List<ApiToken> all = all().stream().map(StoredToken::getToken).toList();
+        for (int known = 0; known < callers.size(); ) {
+            known = callers.size();
+            for (ApiToken token : all) {
+                if (token.getUser().equals(user) || issuers.coversCaller(token.getCreatedBy())) {
+                    callers.add("token:" + token.getName());
+                }
+            }
+        }
+        return valid(each -> callers.contains("token:" + each.getToken().getName()));
+    }
+
+    /** Deletes them below feature level 3, where other nodes would ignore the mark. */
+    public void invalidate(List<ApiToken> tokens, String cause) throws Refused {
+        for (ApiToken token : tokens) {
+            if (store.features().isAtLeast(FeatureLevel.V3)) {
+                update(
+                        token,
+                        row -> row.setToken(row.getToken().toBuilder().setInvalidated(cause)));
+            } else {
+                MetadataCalls.await(
+                        store.commit(MetadataWrite.delete(StoredTokens.TABLE, token.getName())));
+            }
+        }
+    }
+
+    /** Ties the tokens that were issued in advance to their new users. */
+    public void bind(Set<String> users) throws Refused {
+        for (ApiToken token :
+                valid(each -> each.getAwaitsUser() && users.contains(each.getToken().getUser()))) {
+            update(token, StoredToken.Builder::clearAwaitsUser);
+        }
+    }
+
+    private void update(ApiToken token, UnaryOperator<StoredToken.Builder> edit) throws Refused {
+        MetadataRow row = store.local(StoredTokens.TABLE).get(token.getName());
+        if (row != null) {
+            byte[] value = edit.apply(StoredTokens.decode(row).toBuilder()).build().toByteArray();
+            MetadataCalls.await(
+                    store.commit(
+                            MetadataWrite.put(StoredTokens.TABLE, row.key(), value)
+                                    .ifRevision(row.revision())));
+        }
+    }
+
+    private List<ApiToken> valid(Predicate<StoredToken> wanted) {
+        return all().stream()
+                .filter(wanted)
+                .map(StoredToken::getToken)
+                .filter(token -> token.getInvalidated().isEmpty())
+                .toList();
+    }
+
+    private List<StoredToken> all() {
+        return store.local(StoredTokens.TABLE).values().stream().map(StoredTokens::decode).toList();
+    }
+}
