@@ -5,6 +5,7 @@ import io.carillon.check.access.AccessWorkload;
 import io.carillon.check.fleet.Fleet;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
+import io.carillon.check.judge.CpuLoad;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
 import io.carillon.check.leaders.LeaderMonitor;
@@ -20,8 +21,10 @@ import io.carillon.check.load.SinkService;
 import io.carillon.check.load.WorkQueueWorkload;
 import io.carillon.check.nemesis.CommandTarget;
 import io.carillon.check.nemesis.ExternalFaults;
+import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
 import io.carillon.check.nemesis.FaultTarget;
+import io.carillon.check.nemesis.LinkProxies;
 import io.carillon.check.nemesis.Nemesis;
 import io.carillon.check.nemesis.NodesTarget;
 import io.carillon.check.nemesis.Schedule;
@@ -153,13 +156,24 @@ final class Check {
                         options.enabled.contains(Requirement.CLOCKS),
                         settings);
         try (SinkService _ = sink;
+                LinkProxies proxies = new LinkProxies();
                 Nodes nodes = Nodes.of(spec, hosts.subList(0, options.nodes))) {
+            for (int number = 0; number < nodes.size(); number++) {
+                if (options.faults.contains(FaultKind.ZONE)) {
+                    nodes.node(number)
+                            .addSettings(List.of("cluster.zone=zone-" + number % Schedule.ZONES));
+                }
+                if (options.faults.contains(FaultKind.LATENCY)) {
+                    proxies.add(nodes.node(number));
+                }
+            }
             log("starts " + nodes);
             nodes.start();
             own = nodes;
             Brokers brokers = new Brokers(nodes.nodes().stream().map(ClusterNode::mqtt).toList());
             List<Host> spares = hosts.subList(options.nodes, hosts.size());
-            FaultTarget target = new NodesTarget(nodes, lan, spares, brokers, options.otherProgram);
+            FaultTarget target =
+                    new NodesTarget(nodes, lan, proxies, spares, brokers, options.otherProgram);
             runLoad(brokers, target);
         }
     }
@@ -216,6 +230,7 @@ final class Check {
                     overflow.start(
                             !options.enabled.contains(Requirement.CLOCKS), GATHER_MILLIS_MAX);
                 }
+                CpuLoad.sample(clock, context::nanos, context::record);
                 load.startTraffic();
                 try (AccessWorkload access =
                         accessAdmin == null || options.noRevocations
@@ -283,6 +298,11 @@ final class Check {
     private @Nullable LeaderMonitor monitorLeaders(LoadContext context) {
         if (options.expectsStability()) {
             context.record(new Event.StabilityExpected(context.nanos(), options.nodes));
+            options.failureTimeoutMillis()
+                    .ifPresent(
+                            millis ->
+                                    context.record(
+                                            new Event.FailoverLimit(context.nanos(), millis)));
         }
         return own == null || options.nodes == 1 ? null : new LeaderMonitor(own, context);
     }

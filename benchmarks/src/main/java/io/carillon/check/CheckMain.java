@@ -128,21 +128,36 @@ public final class CheckMain implements Callable<Integer> {
         Check check = new Check(options);
         Verdict verdict = check.run();
         report(verdict, check.history());
-        return verdict.kept() ? KEPT : BROKEN;
+        return exitCode(verdict);
     }
 
     private static int print(Verdict verdict) {
         System.out.print(TextReport.of(verdict));
-        return verdict.kept() ? KEPT : BROKEN;
+        return exitCode(verdict);
+    }
+
+    private static int exitCode(Verdict verdict) {
+        if (!verdict.kept()) {
+            return BROKEN;
+        }
+        return verdict.isConclusive() ? KEPT : NOT_RUN;
     }
 
     private void report(Verdict verdict, Path history) throws IOException {
         print(verdict);
         System.out.printf(
                 "%n%s with seed %d; the whole history is in %s%n",
-                verdict.kept() ? "All was kept" : verdict.violations() + " violations",
+                switch (exitCode(verdict)) {
+                    case KEPT -> "All was kept";
+                    case BROKEN -> verdict.violations() + " violations";
+                    default -> "Inconclusive";
+                },
                 options.seed,
                 history);
+        if (!verdict.isConclusive()) {
+            System.err.println(
+                    "carillon-check: P9's time limit is inconclusive on saturated cores; use a quiet machine or a smaller --fleet, or skip it with --busy-machine");
+        }
         if (!options.json.isEmpty()) {
             Files.writeString(Path.of(options.json), JsonReport.of(verdict, settings()));
         }

@@ -5,6 +5,8 @@ import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.schema.InvalidValue;
 import io.carillon.testing.Commands;
 import io.carillon.testing.HarnessException;
 import java.net.InetSocketAddress;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +100,8 @@ final class CheckOptions {
             names = "--busy-machine",
             description = {
                 "other programs may starve the nodes, so elections and",
-                "disconnects without a fault are no violations"
+                "disconnects without a fault are no violations,",
+                "and the failover time is not checked"
             })
     boolean busyMachine;
 
@@ -228,6 +232,9 @@ final class CheckOptions {
         require(
                 !(presence || workQueue) || (brokers.isEmpty() && otherProgram == null),
                 "--presence and --work-queue are for nodes of this release that this program starts itself");
+        require(
+                !network || !faults.contains(FaultKind.LATENCY),
+                "latency cannot be combined with --network: its proxies would bypass the partitions");
         require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
@@ -256,6 +263,24 @@ final class CheckOptions {
                 && nodes >= 3
                 && !busyMachine
                 && settings.stream().noneMatch(each -> each.matches("cluster\\.replicas=[12]"));
+    }
+
+    /** The nodes' failure timeout, if it is set. */
+    OptionalLong failureTimeoutMillis() {
+        String prefix = ClusterKeys.FAILURE_TIMEOUT.path() + "=";
+        for (String setting : settings.reversed()) {
+            if (setting.startsWith(prefix)) {
+                try {
+                    return OptionalLong.of(
+                            ClusterKeys.FAILURE_TIMEOUT
+                                    .type()
+                                    .parse(setting.substring(prefix.length())));
+                } catch (InvalidValue e) {
+                    throw new HarnessException("--set " + setting + ": " + e.getMessage(), e);
+                }
+            }
+        }
+        return OptionalLong.empty();
     }
 
     private List<FaultKind> parseFaults(String text) {

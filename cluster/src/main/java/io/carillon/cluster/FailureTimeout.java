@@ -1,8 +1,8 @@
 package io.carillon.cluster;
 
 /**
- * How long a node may be unresponsive before the others continue without it. All failure-detection
- * timeouts are fixed fractions of it; heartbeat intervals do not depend on it.
+ * The time within which the cluster recovers from an unresponsive node. All failure-detection
+ * timeouts derive from it; heartbeat intervals do not.
  *
  * @param millis never below the default, which is the lease term that older releases assume
  */

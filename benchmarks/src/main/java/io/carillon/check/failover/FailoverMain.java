@@ -37,6 +37,11 @@ public final class FailoverMain implements Callable<Integer> {
     @Option(names = "--steps", paramLabel = "STEPS", description = "in order (${DEFAULT-VALUE})")
     private String stepList = "idle,kill,stop,slow,kill-all";
 
+    @Option(
+            names = "--quick",
+            description = "does not measure the node's return, and moves its leaders back at once")
+    private boolean quick;
+
     @Mixin private final FleetOptions fleet = new FleetOptions();
 
     @Option(
@@ -101,7 +106,7 @@ public final class FailoverMain implements Callable<Integer> {
                 data.fillIfMissing(spec);
             }
             try (Nodes nodes = Nodes.withDefaultLimits(spec, Loopback.hosts(NODES));
-                    FailoverRun run = new FailoverRun(nodes, size, seconds, settleSeconds)) {
+                    FailoverRun run = new FailoverRun(nodes, size, seconds, settleSeconds, quick)) {
                 System.out.println("starting " + nodes + " at " + nodes.addresses());
                 if (data == null) {
                     nodes.start();
@@ -109,6 +114,10 @@ public final class FailoverMain implements Callable<Integer> {
                     data.start(nodes, program);
                 }
                 boolean passed = run.run(steps, data != null);
+                if (passed && !run.isConclusive()) {
+                    System.out.println("Inconclusive: use a quiet machine or a lower --fleet-rate");
+                    return 2;
+                }
                 System.out.printf(
                         "%s; the nodes' logs are in %s%n",
                         passed ? "All steps passed" : "Some steps FAILED", spec.folder());

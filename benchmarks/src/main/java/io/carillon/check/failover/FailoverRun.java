@@ -3,6 +3,7 @@ package io.carillon.check.failover;
 import io.carillon.check.fleet.Fleet;
 import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.history.Event;
+import io.carillon.check.judge.CpuLoad;
 import io.carillon.check.leaders.LeaderMonitor;
 import io.carillon.check.load.Brokers;
 import io.carillon.check.load.LoadContext;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 /** Runs the steps against a started cluster, and prints each result as soon as it is known. */
 final class FailoverRun implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
+    private static final int CALM_POLLS_MAX = 8;
 
     private interface Action {
         void run() throws InterruptedException;
@@ -37,18 +39,22 @@ final class FailoverRun implements AutoCloseable {
     private final FaultTarget target;
     private final FaultInjector injector;
     private final Fleet fleet;
+    private final boolean quick;
+    private final CpuLoad cpu = new CpuLoad();
     private final AtomicInteger willsBetweenSteps = new AtomicInteger();
     private volatile Consumer<Event> observer = this::observeBetweenSteps;
     private boolean passed = true;
+    private boolean conclusive = true;
 
-    FailoverRun(Nodes nodes, FleetSize size, int seconds, int settleSeconds) {
+    FailoverRun(Nodes nodes, FleetSize size, int seconds, int settleSeconds, boolean quick) {
+        this.quick = quick;
         this.nodes = nodes;
         this.victim = nodes.size() - 1;
         this.seconds = seconds;
         this.settleSeconds = settleSeconds;
         Brokers brokers = new Brokers(nodes.nodes().stream().map(ClusterNode::mqtt).toList());
         this.context = new LoadContext("failover", brokers, event -> observer.accept(event), 0);
-        this.target = new NodesTarget(nodes, null, List.of(), brokers, null);
+        this.target = new NodesTarget(nodes, null, null, List.of(), brokers, null);
         this.injector = new FaultInjector(target);
         this.fleet = new Fleet(context, size, true, FailoverRun::log);
     }
@@ -60,6 +66,7 @@ final class FailoverRun implements AutoCloseable {
         }
         fleet.connectAndAge();
         fleet.startTraffic();
+        CpuLoad.sample(context.loop(), context::nanos, cpu::observe);
         try (LeaderMonitor _ = new LeaderMonitor(nodes, context)) {
             for (Step step : steps) {
                 run(step);
@@ -72,35 +79,82 @@ final class FailoverRun implements AutoCloseable {
         return passed;
     }
 
+    /** False if a step began on saturated cores. */
+    boolean isConclusive() {
+        return conclusive;
+    }
+
     void enrollOffline() throws InterruptedException {
         fleet.enrollOffline();
     }
 
     private void run(Step step) throws InterruptedException {
         if (step != Step.KILL_ALL) {
+            if (quick) {
+                LeaderPlacement.spread(nodes, settleSeconds);
+            }
             fleet.rebalance();
             awaitShareOfLeaders();
         }
         switch (step) {
             case IDLE -> measure("idle", StepLimits.PLANNED, () -> {});
             case KILL -> {
-                measure("kill", StepLimits.KILL, () -> target.kill(victim));
-                measure("return after kill", StepLimits.PLANNED, this::restart);
+                fail("kill", () -> target.kill(victim));
+                recover("kill", this::restart);
+            }
+            case HANG -> {
+                fail("hang", this::hang);
+                recover("hang", this::resume);
             }
             case STOP -> {
                 measure("stop", StepLimits.PLANNED, () -> target.terminate(victim));
-                measure("return after stop", StepLimits.PLANNED, this::restart);
+                recover("stop", this::restart);
             }
             case SLOW -> measure("slow", StepLimits.SLOW, this::slowDown);
             case KILL_ALL -> measure("kill-all", StepLimits.KILL_ALL, this::killAll);
         }
     }
 
+    /** Clients avoid the failed node meanwhile, as behind a load balancer. */
+    private void fail(String name, Action failure) throws InterruptedException {
+        context.brokers().remove(victim);
+        measure(name, StepLimits.KILL, failure);
+        context.brokers().add(victim, nodes.node(victim).mqtt());
+    }
+
+    private void recover(String after, Action start) throws InterruptedException {
+        Action ready =
+                () -> {
+                    start.run();
+                    target.awaitReady(victim);
+                    log("the node is ready");
+                };
+        if (quick) {
+            ready.run();
+            return;
+        }
+        measure(
+                "return after " + after,
+                StepLimits.PLANNED,
+                () -> {
+                    ready.run();
+                    awaitShareOfLeaders();
+                });
+    }
+
+    private void hang() throws InterruptedException {
+        target.pause(victim);
+        fleet.abandon(victim);
+    }
+
+    /** Until the node has noticed its pause, it still reports that it is ready. */
+    private void resume() throws InterruptedException {
+        target.resume(victim);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+
     private void restart() throws InterruptedException {
         target.launch(victim);
-        target.awaitReady(victim);
-        log("the node is ready");
-        awaitShareOfLeaders();
     }
 
     private void slowDown() throws InterruptedException {
@@ -146,6 +200,9 @@ final class FailoverRun implements AutoCloseable {
             passed = false;
         }
         TimeUnit.MILLISECONDS.sleep(2L * POLL_MILLIS);
+        for (int i = 0; i < CALM_POLLS_MAX && cpu.wasSaturatedBefore(context.nanos()); i++) {
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
         int wills = willsBetweenSteps.getAndSet(0);
         if (wills > 0) {
             log("warning: %d wills arrived outside any step, before %s".formatted(wills, next));
@@ -167,12 +224,16 @@ final class FailoverRun implements AutoCloseable {
         observer = this::observeBetweenSteps;
 
         List<String> violations = result.violations(settled);
-        passed &= violations.isEmpty();
-        log(
-                name
-                        + (violations.isEmpty()
-                                ? " passed"
-                                : " FAILED: " + String.join("; ", violations)));
+        String outcome =
+                violations.isEmpty() ? " passed" : " FAILED: " + String.join("; ", violations);
+        // Saturation excuses a delay, never a loss.
+        if (cpu.wasSaturatedBefore(began) && settled.problems().isEmpty()) {
+            conclusive = false;
+            log(name + " is INCONCLUSIVE, because it began on saturated cores; it" + outcome);
+        } else {
+            passed &= violations.isEmpty();
+            log(name + outcome);
+        }
         result.figures(survivors, settled).forEach(line -> System.out.println("    " + line));
     }
 

@@ -26,7 +26,7 @@ record FleetData(Path directory, FleetSize size) {
         Path partial =
                 Files.createDirectories(directory).resolve(stored().getFileName() + ".partial");
         try (Nodes alone = Nodes.withDefaultLimits(spec, Loopback.hosts(1));
-                FailoverRun run = new FailoverRun(alone, size, 0, 0)) {
+                FailoverRun run = new FailoverRun(alone, size, 0, 0, false)) {
             alone.start();
             run.enrollOffline();
             alone.node(0).terminate();

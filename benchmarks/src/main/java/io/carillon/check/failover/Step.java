@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 enum Step {
     IDLE,
     KILL,
+    HANG,
     STOP,
     SLOW,
     KILL_ALL;

@@ -11,6 +11,11 @@ record StepLimits(
         boolean hasSurvivors, int waitMillis, int leaders, int p99Millis, int graceSeconds) {
     private static final int ANY = Integer.MAX_VALUE;
 
+    /** Whether the failed node's sessions must be served within {@link #waitMillis} too. */
+    boolean limitsReconnects() {
+        return equals(KILL);
+    }
+
     static final StepLimits KILL = new StepLimits(true, 5_000, 2, ANY, 0);
     static final StepLimits PLANNED = new StepLimits(true, 2_000, ANY, ANY, 0);
     static final StepLimits SLOW = new StepLimits(true, ANY, ANY, 250, 15);

@@ -4,9 +4,11 @@ import io.carillon.check.fleet.ClientImpact;
 import io.carillon.check.history.Event;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +22,10 @@ final class StepResult implements Consumer<Event> {
     private final ClientImpact impact;
     private final Map<Integer, Integer> leadersByShard = new TreeMap<>();
     private final Set<String> falseWills = new HashSet<>();
+    private final Map<String, Long> firstAttempts = new HashMap<>();
+    private int served;
+    private long longestReconnectMillis;
+    private long lastServedMillis;
     private int wills;
     private int elections;
 
@@ -40,6 +46,17 @@ final class StepResult implements Consumer<Event> {
         switch (event) {
             case Event.LeaderElected leader ->
                     leadersByShard.merge(leader.shard(), 1, Integer::sum);
+            case Event.DeviceReconnecting attempt when attempt.node() != victim ->
+                    firstAttempts.putIfAbsent(attempt.client(), attempt.nanos());
+            case Event.DeviceServed(long nanos, String client) -> {
+                long first = Objects.requireNonNullElse(firstAttempts.remove(client), nanos);
+                served++;
+                longestReconnectMillis =
+                        Math.max(
+                                longestReconnectMillis,
+                                TimeUnit.NANOSECONDS.toMillis(nanos - first));
+                lastServedMillis = TimeUnit.NANOSECONDS.toMillis(nanos - beganNanos);
+            }
             case Event.ElectionsWon won -> elections += won.count();
             case Event.DeviceWill will -> {
                 wills++;
@@ -75,6 +92,9 @@ final class StepResult implements Consumer<Event> {
         if (impact.longestWaitMillis() > limits.waitMillis()) {
             violations.add("a PUBACK took over " + limits.waitMillis() + " ms");
         }
+        if (limits.limitsReconnects() && longestReconnectMillis > limits.waitMillis()) {
+            violations.add("a session took over " + limits.waitMillis() + " ms to resume");
+        }
         if (impact.p99Millis() > limits.p99Millis()) {
             violations.add("p99 is over " + limits.p99Millis() + " ms");
         }
@@ -104,6 +124,11 @@ final class StepResult implements Consumer<Event> {
                                     impact.p99Millis(),
                                     limits.graceSeconds(),
                                     impact.rejections()));
+        }
+        if (served > 0) {
+            lines.add(
+                    "%d sessions resumed: longest %d ms from the first attempt; the last %d ms after the fault"
+                            .formatted(served, longestReconnectMillis, lastServedMillis));
         }
         lines.add(
                 "leaders in turn: %d; by shard %s; %d elections won"

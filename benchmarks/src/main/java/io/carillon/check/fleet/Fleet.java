@@ -177,6 +177,11 @@ public final class Fleet {
                 client -> client.disconnect().thenCompose(_ -> client.connect()));
     }
 
+    /** Makes the clients of a silent node reconnect now, instead of after their keep-alive. */
+    public void abandon(int node) {
+        context.loop().execute(() -> online.forEach(client -> client.abandon(node)));
+    }
+
     /** Starts to measure the clients that are now connected to other nodes, and counts them. */
     public int startMeasuring(int exceptNode, ClientImpact impact) {
         return context.onLoop(

@@ -1,5 +1,6 @@
 package io.carillon.check.fleet;
 
+import io.carillon.check.history.Event;
 import io.carillon.check.load.BrokerConnection;
 import io.carillon.check.load.LoadContext;
 import io.carillon.mqtt.packet.Connack;
@@ -65,6 +66,7 @@ abstract class FleetClient implements BrokerConnection.Listener {
     private CompletableFuture<Void> completion = new CompletableFuture<>();
 
     private boolean wantsConnection;
+    private boolean reconnecting;
     private boolean deleting;
     private boolean subscribed;
     private boolean lostSession;
@@ -193,6 +195,13 @@ abstract class FleetClient implements BrokerConnection.Listener {
         }
     }
 
+    /** Gives up a connection to that node, as after a keep-alive timeout. */
+    final void abandon(int node) {
+        if (connection != null && connection.node() == node) {
+            abort(connection, "timeout");
+        }
+    }
+
     private void open(int node) {
         if (wantsConnection && state == State.OFFLINE) {
             state = State.CONNECTING;
@@ -223,6 +232,9 @@ abstract class FleetClient implements BrokerConnection.Listener {
             return;
         }
         lastSentNanos = context.nanos();
+        if (reconnecting) {
+            context.record(new Event.DeviceReconnecting(lastSentNanos, id, opened.node()));
+        }
         opened.send(
                 new Connect(
                         version,
@@ -256,6 +268,11 @@ abstract class FleetClient implements BrokerConnection.Listener {
             }
             case Disconnect disconnect -> closeReason = disconnect.reason().name();
             default -> {}
+        }
+        boolean acknowledged = packet instanceof Puback ack && !ack.reason().isError();
+        if (reconnecting && isConnected() && (acknowledged || pending.isEmpty())) {
+            reconnecting = false;
+            context.record(new Event.DeviceServed(context.nanos(), id));
         }
         if (isConnected() && (subscribed || deleting) && pending.isEmpty()) {
             completion.complete(null);
@@ -293,6 +310,7 @@ abstract class FleetClient implements BrokerConnection.Listener {
             return;
         }
         if (wantsConnection) {
+            reconnecting = true;
             RandomGenerator random = ThreadLocalRandom.current();
             context.schedule(
                     backoff.nextMillis(random),

@@ -132,6 +132,21 @@ public sealed interface Event {
     /** The fault that just began affects only this node. Any other fault may affect all nodes. */
     record FaultConfined(long nanos, int fault, int node) implements Event {}
 
+    /** The fault that just began takes this node away, and leaves a quorum. */
+    record NodeLost(long nanos, int fault, int node) implements Event {}
+
+    /** P9's time limit, if the nodes have another failure timeout than the default. */
+    record FailoverLimit(long nanos, long millis) implements Event {}
+
+    /** How busy the machine's cores were since the previous sample. */
+    record CpuSampled(long nanos, int percent) implements Event {}
+
+    /** A fleet client that has lost its connection sent CONNECT. */
+    record DeviceReconnecting(long nanos, String client, int node) implements Event {}
+
+    /** That client has its CONNACK and, if it has published, a PUBACK. */
+    record DeviceServed(long nanos, String client) implements Event {}
+
     record FaultEnded(long nanos, int fault) implements Event {}
 
     /** The cluster tolerates the loss of one node, and only the recorded faults disturb it. */

@@ -44,6 +44,7 @@ public final class Judge {
         rule(findings -> new SinkRule(messages, findings));
         rule(FalseWillRule::new);
         rule(ElectionRule::new);
+        rule(FailoverTimeRule::new);
         rule(FleetRule::new);
         rule(RevocationRule::new);
         rule(PresenceRule::new);
@@ -104,6 +105,7 @@ public final class Judge {
                                         rule.promise(),
                                         rule.checked(),
                                         findings.count(),
+                                        rule.inconclusive(),
                                         findings.first().stream()
                                                 .map(
                                                         each ->

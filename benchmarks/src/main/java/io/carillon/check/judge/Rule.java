@@ -1,6 +1,7 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
+import java.util.List;
 
 /** Checks one promise against a history: observes all events in order, then decides. One thread. */
 interface Rule {
@@ -14,4 +15,9 @@ interface Rule {
 
     /** How many times it could have been broken. */
     long checked();
+
+    /** The reasons why the run does not decide this promise; empty if it does. */
+    default List<String> inconclusive() {
+        return List.of();
+    }
 }

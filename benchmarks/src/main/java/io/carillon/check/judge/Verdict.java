@@ -34,9 +34,15 @@ public record Verdict(
      *
      * @param checked how often it could have been broken
      * @param violations how often it was
+     * @param inconclusive why the run does not decide it; empty if it does
      * @param first the first few
      */
-    public record Decision(String promise, long checked, long violations, List<Evidence> first) {}
+    public record Decision(
+            String promise,
+            long checked,
+            long violations,
+            List<String> inconclusive,
+            List<Evidence> first) {}
 
     /**
      * A violation with the events around it.
@@ -48,6 +54,10 @@ public record Verdict(
     /** True if no promise was broken. */
     public boolean kept() {
         return violations() == 0;
+    }
+
+    public boolean isConclusive() {
+        return decisions.stream().allMatch(each -> each.inconclusive().isEmpty());
     }
 
     public long violations() {

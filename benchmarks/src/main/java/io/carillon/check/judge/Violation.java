@@ -26,6 +26,9 @@ public record Violation(
                 event.nanos() >= fromNanos - MARGIN_NANOS
                         && event.nanos() <= toNanos + MARGIN_NANOS;
         return switch (event) {
+            case Event.DeviceReconnecting device -> clients.contains(device.client());
+            case Event.DeviceServed device -> clients.contains(device.client());
+            case Event.NodeLost _, Event.FailoverLimit _, Event.CpuSampled _ -> false;
             case Event.OfSmallQueue message -> messages.contains(Offers.key(message.message()));
             case Event.DeadLettersReplayed _ -> false;
             case Event.OfMessage message -> messages.contains(message.message());

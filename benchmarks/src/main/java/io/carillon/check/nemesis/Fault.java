@@ -27,6 +27,22 @@ public sealed interface Fault {
         }
     }
 
+    /** SIGSTOP of a zone's nodes, so that no socket closes; then SIGKILL and a restart. */
+    record ZoneLoss(List<Integer> nodes, long millis) implements Fault {
+        @Override
+        public String toString() {
+            return "loss of the zone of " + names(nodes) + " for " + millis + " ms";
+        }
+    }
+
+    /** Each direction of all links between nodes is delayed for that time. */
+    record Latency(long delayMillis, long millis) implements Fault {
+        @Override
+        public String toString() {
+            return delayMillis + " ms of link latency for " + millis + " ms";
+        }
+    }
+
     /** The node runs at a tenth of its speed for that time. */
     record Slow(int node, long millis) implements Fault {
         @Override
@@ -186,6 +202,7 @@ public sealed interface Fault {
         }
         // Nodes are upgraded one after the other.
         return (this instanceof Upgrade && other instanceof Upgrade)
+                || (this instanceof Latency && other instanceof Latency)
                 || !Collections.disjoint(touched(), other.touched());
     }
 
@@ -208,6 +225,7 @@ public sealed interface Fault {
     private Set<Integer> touched() {
         return switch (this) {
             case Kill kill -> new HashSet<>(kill.nodes());
+            case ZoneLoss zone -> new HashSet<>(zone.nodes());
             case Pause pause -> Set.of(pause.node());
             case Slow slow -> Set.of(slow.node());
             case Restart restart -> new HashSet<>(restart.nodes());
@@ -220,7 +238,7 @@ public sealed interface Fault {
             case Settings settings -> Set.of(settings.node());
             case Grow _ -> Set.of(0);
             // What several cuts lose adds up, and a clock may be wrong whatever its node does.
-            case Cut _, WrongClock _, ClocksApart _ -> Set.of();
+            case Cut _, Latency _, WrongClock _, ClocksApart _ -> Set.of();
         };
     }
 

@@ -52,6 +52,18 @@ public final class FaultInjector {
                 resume(node);
                 target.awaitReady(node);
             }
+            case Fault.ZoneLoss(List<Integer> nodes, long millis) -> {
+                for (int node : nodes) {
+                    target.pause(node);
+                }
+                sleep(millis);
+                inflict(new Fault.Kill(nodes, 0));
+            }
+            case Fault.Latency(long delayMillis, long millis) -> {
+                target.delayLinks(delayMillis);
+                sleep(millis);
+                target.delayLinks(0);
+            }
             case Fault.Slow(int node, long millis) -> {
                 throttle(node, millis);
                 sleep(NOTICES_MILLIS);

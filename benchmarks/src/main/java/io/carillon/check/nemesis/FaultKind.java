@@ -56,7 +56,12 @@ public enum FaultKind {
     SETTINGS(
             3, Requirement.NOTHING, "a node is restarted with another setting, later with its own"),
     GROW(1, Requirement.NOTHING, "a standalone node grows into a three-node cluster, once"),
-    SLOW(3, Requirement.NOTHING, "a node runs for only 50 ms of every 500 ms");
+    SLOW(3, Requirement.NOTHING, "a node runs for only 50 ms of every 500 ms"),
+    LATENCY(2, Requirement.NOTHING, "all links between nodes get 5 to 50 ms of latency each way"),
+    ZONE(
+            3,
+            Requirement.NOTHING,
+            "all nodes of one of three zones fail silently, and later restart");
 
     /** A facility that the nodes need for a fault. */
     public enum Requirement {
@@ -106,7 +111,8 @@ public enum FaultKind {
 
     /** True if that many nodes can suffer it. */
     public boolean fits(int nodes) {
-        return nodes >= nodesMin && (this != GROW || nodes == 1);
+        // Of four nodes, one zone holds two, and takes the quorum with it.
+        return nodes >= nodesMin && (this != ZONE || nodes != 4) && (this != GROW || nodes == 1);
     }
 
     public static Optional<FaultKind> of(String word) {
@@ -117,10 +123,15 @@ public enum FaultKind {
         return Arrays.stream(values()).map(FaultKind::label).collect(Collectors.joining(","));
     }
 
-    /** Those that so many nodes can suffer that have these, but for upgrades. */
+    /** The faults that fit these nodes, except those that change how the nodes are set up. */
     public static List<FaultKind> all(int nodes, Set<Requirement> enabled) {
         return Arrays.stream(values())
-                .filter(kind -> kind.fits(nodes) && kind != UPGRADE)
+                .filter(
+                        kind ->
+                                kind.fits(nodes)
+                                        && kind != UPGRADE
+                                        && kind != LATENCY
+                                        && kind != ZONE)
                 .filter(
                         kind ->
                                 kind.requirement == Requirement.NOTHING

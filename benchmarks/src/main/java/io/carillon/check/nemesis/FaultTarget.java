@@ -26,6 +26,11 @@ public interface FaultTarget {
     /** Loses packets on those links and on no others. */
     void cut(List<Link> links) throws InterruptedException;
 
+    /** Delays each direction of all links between nodes; 0 ends that. */
+    default void delayLinks(long millis) {
+        throw new HarnessException("the links of these brokers cannot be delayed");
+    }
+
     /** Whether its disk answers. */
     void hangDisk(int node, boolean hangs) throws InterruptedException;
 

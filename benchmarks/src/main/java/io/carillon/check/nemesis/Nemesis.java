@@ -98,6 +98,14 @@ public final class Nemesis {
                         node ->
                                 history.accept(
                                         new Event.FaultConfined(nanos.getAsLong(), number, node)));
+        List<Integer> lost =
+                switch (fault) {
+                    case Fault.ZoneLoss zone -> zone.nodes();
+                    case Fault.Cut cut when scheduled.kind() == FaultKind.ONE_NODE ->
+                            List.of(cut.links().getFirst().from());
+                    default -> List.of();
+                };
+        lost.forEach(node -> history.accept(new Event.NodeLost(nanos.getAsLong(), number, node)));
         injector.inflict(fault);
         history.accept(new Event.FaultEnded(nanos.getAsLong(), number));
         return number;

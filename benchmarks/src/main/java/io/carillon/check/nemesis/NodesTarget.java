@@ -10,6 +10,7 @@ import io.carillon.testing.cluster.Lan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Applies faults to the nodes that this program has started. */
@@ -17,6 +18,7 @@ public final class NodesTarget implements FaultTarget {
 
     private final Nodes nodes;
     private final @Nullable Lan lan;
+    private final @Nullable LinkProxies proxies;
     private final List<Host> spares;
     private final Brokers brokers;
     private final @Nullable Path otherProgram;
@@ -32,11 +34,13 @@ public final class NodesTarget implements FaultTarget {
     public NodesTarget(
             Nodes nodes,
             @Nullable Lan lan,
+            @Nullable LinkProxies proxies,
             List<Host> spares,
             Brokers brokers,
             @Nullable Path otherProgram) {
         this.nodes = nodes;
         this.lan = lan;
+        this.proxies = proxies;
         this.spares = List.copyOf(spares);
         this.brokers = brokers;
         this.otherProgram = otherProgram;
@@ -85,6 +89,11 @@ public final class NodesTarget implements FaultTarget {
                 links.stream()
                         .map(link -> new Lan.Loss(link.from(), link.to(), link.lostPercent()))
                         .toList());
+    }
+
+    @Override
+    public void delayLinks(long millis) {
+        Objects.requireNonNull(proxies, "the links have no proxies").delay(millis);
     }
 
     @Override

@@ -54,6 +54,9 @@ public final class Schedule {
     /** As many as one node becomes. */
     public static final int GROWN = 3;
 
+    /** A node's zone is its number modulo this. */
+    public static final int ZONES = 3;
+
     private final Random random;
     private final int nodes;
     private final boolean together;
@@ -155,6 +158,16 @@ public final class Schedule {
             case PAUSE -> new Fault.Pause(first, random.nextInt(MILLIS_MIN, PAUSE_MILLIS_MAX));
             case SLOW ->
                     new Fault.Slow(first, random.nextInt(DIFFERS_MILLIS_MIN, DIFFERS_MILLIS_MAX));
+            case LATENCY ->
+                    new Fault.Latency(
+                            random.nextInt(5, 51), random.nextInt(MILLIS_MAX, PAUSE_MILLIS_MAX));
+            case ZONE ->
+                    new Fault.ZoneLoss(
+                            all.stream()
+                                    .filter(node -> node % ZONES == first % ZONES)
+                                    .sorted()
+                                    .toList(),
+                            random.nextInt(MILLIS_MAX, PAUSE_MILLIS_MAX));
             case RESTART -> new Fault.Restart(List.of(first));
             case ROLLING -> new Fault.Restart(List.copyOf(all));
             case KILL_ALL -> new Fault.Kill(List.copyOf(all), millis);

@@ -23,6 +23,7 @@ public final class JsonReport {
     public static String of(Verdict verdict, Map<String, Object> settings) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("kept", verdict.kept());
+        json.put("conclusive", verdict.isConclusive());
         json.put("settings", settings);
         json.put("machine", Machine.here().json());
         json.put("events", verdict.events());
@@ -51,6 +52,7 @@ public final class JsonReport {
         json.put("promise", decision.promise());
         json.put("checked", decision.checked());
         json.put("violations", decision.violations());
+        json.put("inconclusive", decision.inconclusive());
         json.put("first", decision.first().stream().map(JsonReport::evidence).toList());
         return json;
     }

@@ -25,6 +25,7 @@ public final class TextReport {
                             result(decision)));
         }
         for (Verdict.Decision decision : verdict.decisions()) {
+            decision.inconclusive().forEach(why -> text.append("\n? ").append(why).append('\n'));
             decision.first().stream()
                     .limit(EVIDENCE_SHOWN)
                     .forEach(
@@ -61,6 +62,9 @@ public final class TextReport {
     private static String result(Verdict.Decision decision) {
         if (decision.violations() > 0) {
             return "BROKEN " + decision.violations() + " times";
+        }
+        if (!decision.inconclusive().isEmpty()) {
+            return "INCONCLUSIVE";
         }
         return decision.checked() == 0 ? "not tried" : "kept";
     }

@@ -36,6 +36,20 @@ class StepResultTest {
     }
 
     @Test
+    void theFailedNodesSessionsAreTimedFromTheirFirstAttemptElsewhere() {
+        StepResult result = new StepResult(StepLimits.KILL, VICTIM, 0);
+        result.accept(new Event.DeviceReconnecting(0, "a", VICTIM));
+        result.accept(new Event.DeviceReconnecting(0, "b", 0));
+        result.accept(new Event.DeviceReconnecting(SECOND, "a", 1));
+        result.accept(new Event.DeviceReconnecting(SECOND, "b", 1));
+        result.accept(new Event.DeviceServed(6 * SECOND, "a"));
+        assertEquals(List.of(), result.violations(RECOVERED));
+        result.accept(new Event.DeviceServed(6 * SECOND, "b"));
+        assertEquals(
+                List.of("a session took over 5000 ms to resume"), result.violations(RECOVERED));
+    }
+
+    @Test
     void thePercentileOfASlowNodeStartsAfterTheGracePeriod() {
         StepResult result = new StepResult(StepLimits.SLOW, VICTIM, 0);
         result.impact().recordWait(14 * SECOND, 17 * SECOND);

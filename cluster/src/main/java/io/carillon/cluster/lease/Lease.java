@@ -36,12 +36,16 @@ public final class Lease implements HeartbeatPayload, Executor {
     private final LongSupplier monotonicMillis;
     private final LeaseTerms terms;
     private final PeerStatus standing;
-    private final Promises promises;
+    private final Promises promises = new Promises();
     private final ViewConflicts discord = new ViewConflicts();
     private final CountedNodes counted = new CountedNodes();
 
     /** When what they agreed to was asked, of those that agreed to the view. */
     private final Map<NodeId, Long> agreed = new HashMap<>();
+
+    private record Heartbeat(Incarnation from, long receivedMillis) {}
+
+    private final Map<NodeId, Heartbeat> lastHeartbeats = new HashMap<>();
 
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -87,7 +91,6 @@ public final class Lease implements HeartbeatPayload, Executor {
         this.terms = terms;
         this.relied = terms;
         this.inheritedMillis = terms.millis();
-        this.promises = new Promises(terms);
         this.standing = standing;
         this.startMillis = nowMillis();
         this.view = counted.choose(standing.view(), false);
@@ -221,6 +224,21 @@ public final class Lease implements HeartbeatPayload, Executor {
         return counted.isInactive(node);
     }
 
+    /** How much longer than a lease term the node has sent no heartbeat; negative if it has not. */
+    public long overdueMillis(NodeId node, Incarnation incarnation) {
+        loop.assertInside();
+        Heartbeat last = lastHeartbeats.get(node);
+        return last == null || !last.from().equals(incarnation)
+                ? -1
+                : nowMillis() - last.receivedMillis() - usedBy(node, terms).millis();
+    }
+
+    /** True if a quorum has recently agreed on a view without the node. */
+    public boolean isExcluded(NodeId node) {
+        loop.assertInside();
+        return !view.names().contains(node) && untilMillis(relied.answerMillis()) > nowMillis();
+    }
+
     /** Whom this node counts on may have changed. */
     public void look() {
         loop.assertInside();
@@ -263,6 +281,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         counted.said(peer, incarnation, word);
         look();
         long now = nowMillis();
+        lastHeartbeats.put(peer, new Heartbeat(incarnation, now));
         discord.said(peer, word, view, now);
         promises.pass(now);
         // What an earlier start of this node has promised is not known.
@@ -274,7 +293,7 @@ public final class Lease implements HeartbeatPayload, Executor {
                 || !standing.isLevel(peer)) {
             return false;
         }
-        promises.add(peer, incarnation, view, now);
+        promises.add(peer, incarnation, view, usedBy(peer, terms), now);
         return true;
     }
 
@@ -309,7 +328,12 @@ public final class Lease implements HeartbeatPayload, Executor {
             relied = theirs.millis() < relied.millis() ? theirs : relied;
             longest = Math.max(longest, theirs.millis());
         }
+        relied = usedBy(self, relied);
         longestTermMillis = longest;
+    }
+
+    private LeaseTerms usedBy(NodeId node, LeaseTerms full) {
+        return standing.usesShortTerms(node) ? full.shortened() : full;
     }
 
     private void tick() {

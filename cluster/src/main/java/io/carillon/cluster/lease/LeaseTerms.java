@@ -11,10 +11,12 @@ import io.carillon.cluster.FailureTimeout;
  *     differ by within that time
  */
 public record LeaseTerms(long millis, long answerMillis, long marginMillis) {
+    /** What a failure timeout leaves for resuming sessions after the lease has expired. */
+    private static final long RECOVERY_MILLIS = 1_500;
+
     /**
-     * 5 s, 3 s, and a quarter of one. The first is beyond what a link takes to notice silence (3.5
-     * s), so those who live on have agreed anew, without the silent one, before it is over; the
-     * second is less, so they may do so at once. Clocks differ by far less than the third.
+     * The full terms, on which releases before feature level 3 rely. A silent link closes after
+     * about the response time, so the survivors agree on a new view before their own leases expire.
      */
     public static final LeaseTerms DEFAULT = new LeaseTerms(5_000, 3_000, 250);
 
@@ -29,6 +31,12 @@ public record LeaseTerms(long millis, long answerMillis, long marginMillis) {
                             + marginMillis
                             + " ms; the term must be the longest, and the margin between 1 ms and half of the response time");
         }
+    }
+
+    /** The terms of this release: they end early enough to fail over within the full term. */
+    public LeaseTerms shortened() {
+        long term = millis - RECOVERY_MILLIS;
+        return new LeaseTerms(term, answerMillis * term / millis, marginMillis * term / millis);
     }
 
     /** The default terms, stretched. */

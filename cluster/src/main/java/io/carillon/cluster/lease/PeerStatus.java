@@ -29,4 +29,9 @@ public interface PeerStatus {
     default LeaseTerms termsOf(Incarnation peer) {
         return LeaseTerms.DEFAULT;
     }
+
+    /** Whether the node, which may be this one, relies only on {@link LeaseTerms#shortened}. */
+    default boolean usesShortTerms(NodeId node) {
+        return false;
+    }
 }

@@ -11,19 +11,13 @@ import java.util.Map;
  * Times in milliseconds of one clock; for one thread.
  */
 final class Promises {
-    private record Promise(NodeId to, Incarnation start, View view) {}
+    private record Promise(NodeId to, Incarnation start, View view, LeaseTerms terms) {}
 
     /** When each was given last. */
     private final Map<Promise, Long> given = new LinkedHashMap<>();
 
-    private final LeaseTerms terms;
-
-    Promises(LeaseTerms terms) {
-        this.terms = terms;
-    }
-
-    void add(NodeId to, Incarnation start, View view, long nowMillis) {
-        given.put(new Promise(to, start, view), nowMillis);
+    void add(NodeId to, Incarnation start, View view, LeaseTerms terms, long nowMillis) {
+        given.put(new Promise(to, start, view, terms), nowMillis);
     }
 
     /** Until when a promise to the node stands, by whichever start; 0 if there is none. */
@@ -31,7 +25,7 @@ final class Promises {
         long last = 0;
         for (Map.Entry<Promise, Long> each : given.entrySet()) {
             if (each.getKey().to().equals(to)) {
-                last = Math.max(last, each.getValue() + terms.millis());
+                last = Math.max(last, each.getValue() + each.getKey().terms().millis());
             }
         }
         return last;
@@ -45,7 +39,7 @@ final class Promises {
         for (Map.Entry<Promise, Long> each : given.entrySet()) {
             Promise promise = each.getKey();
             boolean knew = promise.view().has(node, start);
-            long term = knew ? terms.answerMillis() : terms.millis();
+            long term = knew ? promise.terms().answerMillis() : promise.terms().millis();
             if (!now.has(promise.to(), promise.start()) && nowMillis < each.getValue() + term) {
                 return true;
             }
@@ -70,6 +64,7 @@ final class Promises {
 
     /** Forgets what stands no longer. */
     void pass(long nowMillis) {
-        given.values().removeIf(at -> at + terms.millis() <= nowMillis);
+        given.entrySet()
+                .removeIf(each -> each.getValue() + each.getKey().terms().millis() <= nowMillis);
     }
 }

@@ -90,7 +90,7 @@ public final class PeerLink {
     /** Sends what was offered so far. Costs nothing if that is nothing. */
     public void flush() {
         if (outbox.asksForDrain()) {
-            context.post(sender::drain);
+            context.loop().offerUrgent(sender::drain);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.cluster.membership;
 
+import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import java.time.InstantSource;
@@ -61,6 +62,7 @@ public final class Members {
     /** The nodes that are there though they are not in the list, and since which look. */
     private final Map<NodeId, Long> missing = new HashMap<>();
 
+    private Set<Incarnation> suspended = Set.of();
     private long looks;
     private boolean looksAgain;
 
@@ -188,6 +190,13 @@ public final class Members {
         take();
     }
 
+    /** Treats exactly these nodes as down, even while they are listed. On the loop. */
+    public void suspend(Set<Incarnation> silent) {
+        loop.assertInside();
+        suspended = silent;
+        take();
+    }
+
     private void take() {
         if (expelled) {
             return;
@@ -207,7 +216,9 @@ public final class Members {
                 .forEach(card -> size = Math.max(size, card.size()));
         size = Math.max(size, cards.size());
         Set<NodeId> kept = kept(admission.accepted());
-        compare(admission.accepted(), kept);
+        Map<NodeId, MemberCard> live = new LinkedHashMap<>(admission.accepted());
+        live.values().removeIf(card -> suspended.contains(card.incarnation()));
+        compare(live, kept);
         tellMajority();
         if (!kept.isEmpty() && !looksAgain) {
             looksAgain = true;

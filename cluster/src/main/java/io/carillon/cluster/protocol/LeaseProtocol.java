@@ -41,6 +41,7 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
                         new TrustedPeers(
                                 members, host.links(), wants, dispatcher, peerTerms, doubt));
         host.links().beatWith(lease);
+        SilentNodes.watch(host.loop(), members, lease);
         SleepGuard.watch(host.loop(), host.clock(), host.monotonicMillis(), lease);
         LeaseProtocol protocol = new LeaseProtocol(lease, host.ends().sender(), wants);
         dispatcher.on(PeerMessageType.DONE, (from, _) -> protocol.ended(from));

@@ -20,6 +20,8 @@ import java.util.function.Function;
  * wanted there. On the cluster loop.
  */
 final class TrustedPeers implements PeerStatus {
+    private static final int SHORT_TERMS_LEVEL = 3;
+
     private final Members members;
     private final PeerLinks links;
     private final RouteProtocol wants;
@@ -91,5 +93,12 @@ final class TrustedPeers implements PeerStatus {
     @Override
     public LeaseTerms termsOf(Incarnation peer) {
         return terms.apply(peer);
+    }
+
+    @Override
+    public boolean usesShortTerms(NodeId node) {
+        Peer peer = members.find(node);
+        return node.equals(members.self())
+                || (peer != null && peer.featureLevel() >= SHORT_TERMS_LEVEL);
     }
 }

@@ -25,6 +25,7 @@ final class LeaseNode implements PeerStatus {
     final Set<NodeId> behind = new HashSet<>();
     final Lease lease;
     boolean caughtUp = true;
+    final Set<NodeId> upgraded = new HashSet<>();
     int lapses;
     int size = 3;
 
@@ -118,6 +119,11 @@ final class LeaseNode implements PeerStatus {
 
     @Override
     public void changed() {}
+
+    @Override
+    public boolean usesShortTerms(NodeId node) {
+        return upgraded.contains(node);
+    }
 
     @Override
     public LeaseTerms termsOf(Incarnation peer) {

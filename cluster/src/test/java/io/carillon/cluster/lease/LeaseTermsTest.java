@@ -56,6 +56,18 @@ class LeaseTermsTest {
         assertEquals(5_000, StoredLeaseTerm.replace(store, space, loop, 5_000));
     }
 
+    @Test
+    void anUpgradedNodeReliesOnTheShortTermButPromisesAnOlderNodeTheFullOne() {
+        LeaseNode older = new LeaseNode("c", 1, LONG);
+        holder.upgraded.addAll(List.of(holder.id, peer.id));
+        assertHeldFor(17_575, older);
+
+        older.beat(holder);
+        peer.beat(holder);
+        assertEquals(20_000, holder.owes(older));
+        assertEquals(18_500, holder.owes(peer));
+    }
+
     private void assertHeldFor(long millis, LeaseNode third) {
         holder.counts(peer, third);
         peer.counts(holder, third);

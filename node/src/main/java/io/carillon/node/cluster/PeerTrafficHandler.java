@@ -5,7 +5,9 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.protocol.BrokenLinks;
 import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.loop.Loop;
 import io.carillon.peers.PeerCodec;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.SessionMessage;
@@ -33,9 +35,10 @@ record PeerTrafficHandler(
         RetainedAnswers retained) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
-    void register(PeerMessageDispatcher peerMessageDispatcher) {
+    void register(Loop loop, PeerMessageDispatcher peerMessageDispatcher) {
         peerMessageDispatcher.on(PeerMessageType.LOG, this::frame);
-        peerMessageDispatcher.onDown(log::unreachable);
+        BrokenLinks.watch(loop, peerMessageDispatcher, log::unreachable);
+        log.keepAliveFrom(loop);
         peerMessageDispatcher.onMember(PeerMessageType.TRAFFIC, this::traffic);
         peerMessageDispatcher.onQuestion(PeerMessageType.QUESTION, (_, asked) -> question(asked));
         peerMessageDispatcher.onTooLarge(

@@ -87,7 +87,7 @@ record Traffic(
                         LiveIncarnations.firstConnection(settings.source()));
         RetainedAnswers retained = new RetainedAnswers(loop, shards, sender, leaders);
         new PeerTrafficHandler(host.log(), dispatcher, receiver, sessions, retained)
-                .register(host.ends().dispatcher());
+                .register(host.loop(), host.ends().dispatcher());
         return new Traffic(
                 shards, dispatcher, sessions, new ServingGate(sessions, dispatcher), deliveryGate);
     }

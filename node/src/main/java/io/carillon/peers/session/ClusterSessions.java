@@ -54,7 +54,7 @@ public final class ClusterSessions implements SessionOwner {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
-        this.priority = new FailoverPriority(loop, this::allShardsServe);
+        this.priority = new FailoverPriority(loop, leaders.count(), this::serves);
         this.localClients =
                 new LocalClients(
                         peers, leaders, shards, loop, priority, connectMillis, firstNumber);
@@ -70,6 +70,10 @@ public final class ClusterSessions implements SessionOwner {
                     reattachRounds.answer(shard);
                     audit.announced(shard);
                 });
+    }
+
+    private boolean serves(int shard) {
+        return audit.isSettled(shard);
     }
 
     /** True if no shard lacks a leader or is still loading. */

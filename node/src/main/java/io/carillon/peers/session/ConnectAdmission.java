@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -21,10 +22,13 @@ final class ConnectAdmission {
     /**
      * CONNECTs may wait seconds for a takeover without costing work; they must not block others.
      */
-    private static final int SILENT_TICKS_MAX = 10;
+    private static final int SILENT_TICKS_MAX = 5;
+
+    /** Fewer CONNECTs would not share their commits, so each would cost more. */
+    static final int WINDOW_MIN = 8;
 
     private final Loop loop;
-    private final FailoverPriority priority;
+    private final Executor afterFailover;
     private final int windowMax;
     private final long waitMillisMax;
     private final Consumer<Connection> admit;
@@ -39,12 +43,12 @@ final class ConnectAdmission {
 
     ConnectAdmission(
             Loop loop,
-            FailoverPriority priority,
+            Executor afterFailover,
             int window,
             long waitMillisMax,
             Consumer<Connection> admit) {
         this.loop = loop;
-        this.priority = priority;
+        this.afterFailover = afterFailover;
         this.window = window;
         this.windowMax = window;
         this.waitMillisMax = waitMillisMax;
@@ -62,7 +66,7 @@ final class ConnectAdmission {
 
     private void start(Connection connection) {
         inFlight.add(connection);
-        connection.onAnswer = () -> priority.runAfterFailover(() -> answered(connection));
+        connection.onAnswer = () -> afterFailover.execute(() -> answered(connection));
         admit.accept(connection);
     }
 
@@ -88,7 +92,7 @@ final class ConnectAdmission {
         }
         watching = true;
         Set<Connection> earlier = Set.copyOf(inFlight);
-        loop.schedule(TICK_MILLIS, () -> priority.runAfterFailover(() -> tick(earlier)));
+        loop.schedule(TICK_MILLIS, () -> afterFailover.execute(() -> tick(earlier)));
     }
 
     private void tick(Set<Connection> earlier) {
@@ -96,7 +100,7 @@ final class ConnectAdmission {
         if (Collections.disjoint(inFlight, earlier)) {
             window = Math.min(windowMax, window + 1);
         } else if (++silentTicks < SILENT_TICKS_MAX) {
-            window = stalled ? window : Math.max(1, window / 2);
+            window = stalled ? window : Math.max(WINDOW_MIN, window / 2);
         } else {
             silentTicks = 0;
             window = windowMax;

@@ -2,63 +2,58 @@ package io.carillon.peers.session;
 
 import io.carillon.loop.Loop;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntPredicate;
 
 /**
- * Puts connected clients first after the loss of a node. That node's wills and reconnecting devices
- * would compete for CPU with the loading of its shards, so all but the first few wait until every
- * shard serves again. On the cluster loop.
+ * Puts connected clients first after the loss of a node. In a shard that is loading, all but the
+ * first few of that node's wills and reconnects wait until the shard serves. On the cluster loop.
  */
 final class FailoverPriority {
-    private static final long POLL_MILLIS = 100;
+    private static final long POLL_MILLIS = 50;
 
-    /** A shard without quorum must not hold up the others. */
+    /** The clients of a shard without quorum must get their rejection. */
     static final long MILLIS_MAX = 4_000;
 
     private final Loop loop;
-    private final BooleanSupplier allShardsServe;
+    private final int shards;
+    private final IntPredicate serves;
 
-    /** Bounded by the admission window and the shards. */
-    private final List<Runnable> deferred = new ArrayList<>();
+    /** By loading shard. Bounded by the admission window. */
+    private final Map<Integer, List<Runnable>> deferred = new HashMap<>();
 
-    private boolean active;
-
-    FailoverPriority(Loop loop, BooleanSupplier allShardsServe) {
+    FailoverPriority(Loop loop, int shards, IntPredicate serves) {
         this.loop = loop;
-        this.allShardsServe = allShardsServe;
+        this.shards = shards;
+        this.serves = serves;
     }
 
     void nodeLost() {
-        if (!active && !allShardsServe.getAsBoolean()) {
-            active = true;
-            poll(MILLIS_MAX);
+        for (int shard = 0; shard < shards; shard++) {
+            if (deferred.putIfAbsent(shard, new ArrayList<>()) == null) {
+                poll(shard, MILLIS_MAX);
+            }
         }
     }
 
-    /** Runs the task now, or at the end of the failover. */
-    void runAfterFailover(Runnable task) {
-        if (active) {
-            deferred.add(task);
-        } else {
+    /** Runs the task now, or at the end of the shard's failover. */
+    void runAfterFailover(int shard, Runnable task) {
+        List<Runnable> waiting = deferred.get(shard);
+        if (waiting == null) {
             task.run();
-        }
-    }
-
-    private void poll(long millisLeft) {
-        if (millisLeft <= 0) {
-            end();
-        } else if (allShardsServe.getAsBoolean()) {
-            // The messages that queued up meanwhile go first.
-            loop.schedule(Math.min(millisLeft, (MILLIS_MAX - millisLeft) / 2), this::end);
         } else {
-            loop.schedule(POLL_MILLIS, () -> poll(millisLeft - POLL_MILLIS));
+            waiting.add(task);
         }
     }
 
-    private void end() {
-        active = false;
-        deferred.forEach(loop::execute);
-        deferred.clear();
+    private void poll(int shard, long millisLeft) {
+        if (millisLeft <= 0 || serves.test(shard)) {
+            Objects.requireNonNull(deferred.remove(shard)).forEach(loop::execute);
+        } else {
+            loop.schedule(POLL_MILLIS, () -> poll(shard, millisLeft - POLL_MILLIS));
+        }
     }
 }

@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalClients implements LocalLeaderLink.Listener {
     /** Unanswered CONNECTs of this node, divided among the shards. */
-    private static final int CONNECTS_IN_FLIGHT = 128;
-
-    private static final int SHARD_CONNECTS_MIN = 4;
+    private static final int CONNECTS_IN_FLIGHT = 256;
 
     private final Peers peers;
     private final Shards shards;
@@ -61,11 +59,17 @@ final class LocalClients implements LocalLeaderLink.Listener {
         this.connectMillis = connectMillis;
         this.connections = new Connections(leaders.count());
         this.links = new LeaderLinks(peers, leaders, shards, loop, this, connections, firstNumber);
-        int window = Math.max(SHARD_CONNECTS_MIN, CONNECTS_IN_FLIGHT / leaders.count());
+        int window = Math.max(ConnectAdmission.WINDOW_MIN, CONNECTS_IN_FLIGHT / leaders.count());
         for (int shard = 0; shard < leaders.count(); shard++) {
-            // An admitted CONNECT has half its timeout left, so the work on it is not wasted.
+            int number = shard;
+            // A rejected client queues again, so it waits as long as it can still get its CONNACK.
             admissions.add(
-                    new ConnectAdmission(loop, priority, window, connectMillis / 2, this::admit));
+                    new ConnectAdmission(
+                            loop,
+                            task -> priority.runAfterFailover(number, task),
+                            window,
+                            connectMillis * 9 / 10,
+                            this::admit));
         }
     }
 

@@ -91,6 +91,10 @@ final class ReattachAudit {
         return open.isEmpty();
     }
 
+    boolean isSettled(int shard) {
+        return !open.containsKey(shard);
+    }
+
     /** All connections of the shard are announced, so its leader can be asked. */
     void announced(int shard) {
         if (Asked.NOBODY.equals(open.get(shard))) {

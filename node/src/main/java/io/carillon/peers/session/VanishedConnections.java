@@ -65,7 +65,7 @@ final class VanishedConnections {
             AttachmentKey key = pending.removeFirst();
             shards.execute(key.clientId(), key.attachment(), new Detach(false, -1));
         }
-        Runnable next = () -> priority.runAfterFailover(() -> endSlice(shard, pending));
+        Runnable next = () -> priority.runAfterFailover(shard, () -> endSlice(shard, pending));
         shards.runAfterQueued(shard, () -> loop.offer(next));
     }
 }

@@ -16,23 +16,31 @@ import org.junit.jupiter.api.Test;
 
 /** The pace of CONNECTs after a shard has stalled. */
 class ConnectAdmissionTest {
-    private static final int WINDOW = 8;
+    private static final int WINDOW = 16;
 
     private final ManualClock clock = new ManualClock(0);
     private final ManualLoop loop = new ManualLoop("link-0", clock);
     private final List<Connection> admitted = new ArrayList<>();
     private final ConnectAdmission admission =
-            new ConnectAdmission(
-                    loop, new FailoverPriority(loop, () -> true), WINDOW, 60_000, admitted::add);
+            new ConnectAdmission(loop, Runnable::run, WINDOW, 60_000, admitted::add);
+
+    @Test
+    void slowAnswersShrinkTheWindowToItsFloor() {
+        assertEquals(8, windowAfterStall(400));
+    }
 
     @Test
     void theWholeWindowIsOpenAfterAStallOfTenSeconds() {
+        assertEquals(WINDOW, windowAfterStall(10_200));
+    }
+
+    private int windowAfterStall(int stallMillis) {
         ClientChannel channel =
                 TestConnection.ask(TestCluster.of(1, 1).nodes.getFirst(), "d", Options.DURABLE);
         AttachRequest request =
                 new AttachRequest("d", Principal.ANONYMOUS, false, 60, 1, null, channel);
-        IntStream.range(0, 200).forEach(i -> admission.offer(new Connection(request, i, 0)));
-        for (int millis = 0; millis < 10_500; millis += 100) {
+        IntStream.range(0, 1_000).forEach(i -> admission.offer(new Connection(request, i, 0)));
+        for (int millis = 0; millis < stallMillis; millis += 100) {
             clock.advanceMillis(100);
             loop.runUntilIdle();
         }
@@ -41,6 +49,6 @@ class ConnectAdmissionTest {
         admitted.clear();
         loop.runUntilIdle();
 
-        assertEquals(WINDOW, admitted.size());
+        return admitted.size();
     }
 }

@@ -84,13 +84,13 @@ class FleetFailoverTest {
     void aReconnectStormIsAdmittedAsFastAsTheShardCommits() {
         List<TestConnection> fleet = connect(DEVICES);
         cluster.runWithoutCommit();
-        assertEquals(128, leader.metrics.sessions.get());
+        assertEquals(256, leader.metrics.sessions.get());
         cluster.run();
         assertTrue(fleet.stream().allMatch(TestConnection::isIn));
     }
 
     @Test
-    void aReconnectStormWaitsForAFailoverButNotForAShardWithoutQuorum() {
+    void aReconnectStormDoesNotWaitForTheFailoverOfAnotherShard() {
         TestCluster two = TestCluster.of(3, 2);
         TestNode survivor = two.nodes.getFirst();
         two.depose(1, 0);
@@ -102,9 +102,7 @@ class FleetFailoverTest {
                         .filter(id -> survivor.shards.number(id) == 0)
                         .map(id -> TestConnection.ask(survivor, id, Options.DURABLE))
                         .toList();
-        two.advanceMillis(FailoverPriority.MILLIS_MAX - 200);
-        assertEquals(64, storm.stream().filter(TestConnection::isIn).count());
-        two.advanceMillis(200);
+        two.run();
         assertTrue(storm.stream().allMatch(TestConnection::isIn));
         two.assertHealthy();
     }

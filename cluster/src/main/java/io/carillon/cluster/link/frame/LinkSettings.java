@@ -37,13 +37,13 @@ public record LinkSettings(
     /** What a message costs besides its body. */
     public static final int MESSAGE_OVERHEAD_BYTES = 64;
 
-    private static final long BEAT_MILLIS_MAX = 500;
+    private static final long BEAT_MILLIS_MAX = 250;
     private static final int BODY_BYTES_LIMIT = 1 << 30;
 
-    /** 64 MiB kept, congested from 8 MiB on, bodies of 16 MiB, gone after 3 s. */
+    /** 64 MiB kept, congested from 8 MiB on, bodies of 16 MiB, gone after 2.1 s. */
     public static final LinkSettings DEFAULTS =
             new LinkSettings(
-                    64L << 20, 8L << 20, 8L << 20, 16 << 20, 16 << 20, 4L << 20, 16_384, 3_000, 50,
+                    64L << 20, 8L << 20, 8L << 20, 16 << 20, 16 << 20, 4L << 20, 16_384, 2_100, 50,
                     2_000);
 
     public LinkSettings {

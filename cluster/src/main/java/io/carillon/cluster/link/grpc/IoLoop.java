@@ -4,8 +4,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -14,6 +17,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,17 +31,35 @@ record IoLoop(
         ChannelFactory<? extends ServerChannel> serverChannels) {
     private static final long STOP_TIMEOUT_SECONDS = 5;
 
+    /** Sockets are read after this much task time. Netty's default is a whole election timeout. */
+    private static final long TASK_MILLIS_MAX = 10;
+
     static IoLoop start() {
-        DefaultThreadFactory threads = new DefaultThreadFactory("link");
         return Epoll.isAvailable()
                 ? new IoLoop(
-                        new MultiThreadIoEventLoopGroup(1, threads, EpollIoHandler.newFactory()),
+                        newGroup(EpollIoHandler.newFactory()),
                         EpollSocketChannel.class,
                         EpollServerSocketChannel::new)
                 : new IoLoop(
-                        new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()),
+                        newGroup(NioIoHandler.newFactory()),
                         NioSocketChannel.class,
                         NioServerSocketChannel::new);
+    }
+
+    private static EventLoopGroup newGroup(IoHandlerFactory handlers) {
+        return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("link"), handlers) {
+            @Override
+            protected IoEventLoop newChild(
+                    Executor executor, IoHandlerFactory factory, Object... args) {
+                return new SingleThreadIoEventLoop(
+                        this,
+                        executor,
+                        factory,
+                        Integer.MAX_VALUE,
+                        RejectedExecutionHandlers.reject(),
+                        TASK_MILLIS_MAX);
+            }
+        };
     }
 
     EventLoop loop() {

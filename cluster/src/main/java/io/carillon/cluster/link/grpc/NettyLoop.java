@@ -4,17 +4,31 @@ import io.carillon.loop.Loop;
 import io.carillon.loop.TaskTimes;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.netty.util.concurrent.SingleThreadEventExecutor;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One of Netty's event loops as a loop. It has no turns: what is to run at the end of one runs
  * after the tasks that wait.
+ *
+ * <p>Ordinary tasks wait in a queue of their own and run in slices. Netty's queue thus stays short,
+ * and timers, urgent tasks and gRPC's writes overtake a backlog.
  */
 final class NettyLoop implements Loop {
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+    /** A slice is queued or running while this is above 0. */
+    private final AtomicInteger pending = new AtomicInteger();
+
     private final EventLoop loop;
     private final String name;
     private final TaskTimes times;
+    private long busyNanos;
 
     NettyLoop(EventLoop loop, String name) {
         this.loop = loop;
@@ -25,13 +39,56 @@ final class NettyLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
+        if (loop.isShutdown()) {
+            throw new RejectedExecutionException("loop " + name + " has stopped");
+        }
+        tasks.add(task);
+        if (pending.getAndIncrement() == 0) {
+            loop.execute(this::runSlice);
+        }
+    }
+
+    private void runSlice() {
+        int queued = pending.get();
+        int ran = 0;
+        long began = System.nanoTime();
+        long now = began;
+        try {
+            while (ran < queued && now - began < SLICE_NANOS) {
+                Runnable task = tasks.remove();
+                ran++;
+                task.run();
+                now = times.finished(task, now);
+            }
+        } finally {
+            if (pending.addAndGet(-ran) > 0) {
+                continueAfter(now - began);
+            }
+        }
+    }
+
+    /** Netty checks its time limit only every 64 tasks, but reads sockets before any new timer. */
+    private void continueAfter(long sliceNanos) {
+        busyNanos += sliceNanos;
+        if (busyNanos < SLICE_NANOS || loop.isShuttingDown()) {
+            loop.execute(this::runSlice);
+            return;
+        }
+        busyNanos = 0;
+        // Also runs if a shutdown cancels the timer.
+        loop.schedule(() -> {}, 0, TimeUnit.MILLISECONDS)
+                .addListener(_ -> loop.execute(this::runSlice));
+    }
+
+    @Override
+    public void executeUrgent(Runnable task) {
         loop.execute(timed(task));
     }
 
-    /** Netty runs queued tasks for up to a second before it polls sockets, but not new timers. */
+    /** Netty reads sockets before it runs a new timer. */
     @Override
     public void executeYielding(Runnable task) {
-        schedule(0, task);
+        schedule(0, () -> execute(task));
     }
 
     /** Counts the handling of a socket event as a task. */
@@ -72,7 +129,7 @@ final class NettyLoop implements Loop {
 
     @Override
     public int pending() {
-        return loop instanceof SingleThreadEventExecutor single ? single.pendingTasks() : 0;
+        return pending.get();
     }
 
     @Override

@@ -49,6 +49,9 @@ public final class InboundConnection implements PeerConnection.Listener {
 
     private static final long ACK_BYTES = 256 << 10;
 
+    /** A connection without a hello is closed after 3 s, whatever the failure timeout. */
+    private static final int HELLO_BEATS = 12;
+
     private final LinkContext context;
     private final Receivers receivers;
     private final PeerConnection connection;
@@ -57,7 +60,7 @@ public final class InboundConnection implements PeerConnection.Listener {
     private final PartFrame.Joiner joiner;
     private final Answers answers;
     private PartFrame.Cutter cutter = new PartFrame.Cutter(false);
-    private FailureDetector silence = new FailureDetector(LinkSettings.BEATS_PER_SILENCE);
+    private FailureDetector silence = new FailureDetector(HELLO_BEATS);
     private @Nullable Receiver receiver;
 
     /** One that is not answered, since the wire was full; an earlier one needs no answer. */

@@ -20,6 +20,11 @@ public final class Outbox {
     private final LinkSettings settings;
     private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
     private final Queue<Outgoing> urgent = new ConcurrentLinkedQueue<>();
+
+    /** Large urgent messages, apart so that they neither delay nor displace heartbeats. */
+    private final Queue<Outgoing> bulk = new ConcurrentLinkedQueue<>();
+
+    private final AtomicLong bulkBytes = new AtomicLong();
     private final AtomicLong urgentBytes = new AtomicLong();
     private final AtomicLong keptBytes = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -53,12 +58,20 @@ public final class Outbox {
         }
         boolean overtakes =
                 isUrgent(message) && message.body().length < PartFrame.Cutter.PART_BYTES;
-        (overtakes ? urgent : queue).add(message);
+        Queue<Outgoing> lane = isBulk(message) ? bulk : urgent;
+        (overtakes ? lane : queue).add(message);
         return true;
     }
 
     private AtomicLong budget(Outgoing message) {
-        return isUrgent(message) ? urgentBytes : waitingBytes;
+        if (!isUrgent(message)) {
+            return waitingBytes;
+        }
+        return isBulk(message) ? bulkBytes : urgentBytes;
+    }
+
+    private static boolean isBulk(Outgoing message) {
+        return message.body().length > LinkSettings.FRAME_BYTES;
     }
 
     private static boolean isUrgent(Outgoing message) {
@@ -90,7 +103,7 @@ public final class Outbox {
     }
 
     public long waitingBytes() {
-        return waitingBytes.get() + urgentBytes.get();
+        return waitingBytes.get() + urgentBytes.get() + bulkBytes.get();
     }
 
     public boolean congested() {
@@ -100,7 +113,7 @@ public final class Outbox {
     /** Whether the caller should have it drained: there is something, and nobody else does. */
     public boolean asksForDrain() {
         return !blocked
-                && !(queue.isEmpty() && urgent.isEmpty())
+                && !(queue.isEmpty() && urgent.isEmpty() && bulk.isEmpty())
                 && drainAsked.compareAndSet(false, true);
     }
 
@@ -111,7 +124,8 @@ public final class Outbox {
 
     /** Removes the next message that overtakes the others. On the links' loop. */
     @Nullable Outgoing pollUrgent() {
-        return release(urgent.poll());
+        Outgoing small = urgent.poll();
+        return release(small == null ? bulk.poll() : small);
     }
 
     /** Reliable messages count until they are {@link #freed}. */

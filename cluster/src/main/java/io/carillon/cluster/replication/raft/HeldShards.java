@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.group.LeaderListener;
 import io.carillon.cluster.replication.raft.replica.ReplicaParts;
@@ -37,6 +38,7 @@ final class HeldShards<R> {
     private final Map<ShardId, Reconfiguration<R>> open = new ConcurrentHashMap<>();
     private final Map<ShardId, StoredGroup> prefetched = new ConcurrentHashMap<>();
     private final Map<Loop, AtomicLong> queuedBytes = new ConcurrentHashMap<>();
+    private final Map<Loop, AtomicLong> queuedLargeBytes = new ConcurrentHashMap<>();
     private final LongAdder droppedFrames = new LongAdder();
 
     HeldShards(Voter self, ReplicaParts.Shared shared, LeaderListener listener) {
@@ -212,12 +214,15 @@ final class HeldShards<R> {
         }
     }
 
-    /** Only other frames count against the limit, never client work. */
+    /** Large frames have a limit of their own, so that they never displace heartbeats. */
     private boolean enqueue(Loop loop, int frameBytes, Runnable receive) {
-        AtomicLong queued = queuedBytes.computeIfAbsent(loop, _ -> new AtomicLong());
+        AtomicLong queued =
+                (frameBytes < LargeWrites.BYTES_MIN ? queuedBytes : queuedLargeBytes)
+                        .computeIfAbsent(loop, _ -> new AtomicLong());
         if (queued.get() >= QUEUED_BYTES_MAX) {
             return false;
         }
+        shared.backlog().largeWrites().add(frameBytes);
         long cost = (long) frameBytes + FRAME_OVERHEAD_BYTES;
         queued.addAndGet(cost);
         return loop.offerUrgent(

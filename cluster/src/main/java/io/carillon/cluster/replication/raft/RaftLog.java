@@ -10,6 +10,7 @@ import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.cluster.replication.raft.adapter.Heartbeats;
+import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.adapter.MonotonicClock;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.group.LeaderListener;
@@ -97,7 +98,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                         disk,
                         beats(host, settings.timing().heartbeatMillis()),
                         departures,
-                        new Backlog(settings.bounds()),
+                        new Backlog(settings.bounds(), new LargeWrites(host.clock())),
                         new Bandwidth(host.clock(), settings.retention().fillBytesPerSecond()),
                         new StateDigests(
                                 host.store(),
@@ -337,6 +338,18 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      */
     public void unreachable(NodeId peer) {
         held.unreachable(peer);
+    }
+
+    /** From now on the links' loop sends the heartbeats of replicas whose loop or disk is busy. */
+    public void keepAliveFrom(Loop links) {
+        links.schedule(shared.settings().timing().heartbeatMillis(), () -> keepAliveFrom(links));
+        boolean sent = false;
+        for (ShardReplica<R> replica : held.replicas()) {
+            sent |= replica.keepAlive();
+        }
+        if (sent) {
+            shared.host().transport().flush();
+        }
     }
 
     /**

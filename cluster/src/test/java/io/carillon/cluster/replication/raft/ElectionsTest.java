@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.loop.ManualLoop;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Elections under overload, in simulated time. */
 class ElectionsTest {
     private final TestGroup group = new TestGroup(3, TestGroup.settings());
+    private final ManualLoop links = new ManualLoop("links", group.clock);
 
     @Test
     void leadersThatStallAfterTheirElectionDoNotCauseAStorm() {
@@ -154,6 +157,53 @@ class ElectionsTest {
         }
         assertEquals(1, leader.committed);
         assertTrue(group.nodes.stream().allMatch(node -> node.loop.pending() > 40_000));
+    }
+
+    @Test
+    void aLargeEntryMayStallEveryLoopInTurn() {
+        TestGroup.Node leader = leaderWithLargeEntry();
+        for (TestGroup.Node node : group.nodes) {
+            node.stalledUntilMillis = group.clock.millis() + (node.equals(leader) ? 2_500 : 1_800);
+        }
+        passWithKeepAlive(6_000);
+        assertEquals(List.of("lead", "committed 1"), leader.events);
+        assertEquals(1, leaderships());
+    }
+
+    @Test
+    void aLargeEntryMayKeepAllDisksBusy() {
+        TestGroup.Node leader = leaderWithLargeEntry();
+        group.nodes.forEach(node -> node.diskHangs = true);
+        passWithKeepAlive(3_500);
+        assertEquals(0, leader.committed);
+        group.nodes.forEach(node -> node.diskHangs = false);
+        passWithKeepAlive(3_000);
+        assertEquals(List.of("lead", "committed 1"), leader.events);
+        assertEquals(1, leaderships());
+    }
+
+    @Test
+    void aHungLoopLosesItsShardDespiteKeepAlive() {
+        settledLeader().stalledUntilMillis = Long.MAX_VALUE;
+        group.nodes.forEach(node -> node.log.keepAliveFrom(links));
+        passWithKeepAlive(1_800);
+        assertEquals(1, leaderships());
+        passWithKeepAlive(800);
+        assertEquals(2, leaderships());
+    }
+
+    private TestGroup.Node leaderWithLargeEntry() {
+        TestGroup.Node leader = settledLeader();
+        group.nodes.forEach(node -> node.log.keepAliveFrom(links));
+        leader.append("x".repeat(8 << 20));
+        return leader;
+    }
+
+    private void passWithKeepAlive(long millis) {
+        for (long i = 0; i < millis; i++) {
+            group.pass(1);
+            links.runUntilIdle();
+        }
     }
 
     private TestGroup.Node settledLeader() {

@@ -19,7 +19,7 @@ public class Cluster implements AutoCloseable {
     /** The setting for as many as users have, where a test depends on that. */
     public static final String DEFAULT_SHARDS = "cluster.shards=16";
 
-    private static final int PEER_PORT = 5702;
+    public static final int PEER_PORT = 5702;
     private static final int OUTPUT_LINES_SHOWN = 60;
 
     private final String name;

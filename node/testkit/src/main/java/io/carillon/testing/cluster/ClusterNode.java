@@ -141,7 +141,8 @@ public final class ClusterNode implements AutoCloseable {
         overrides = List.copyOf(others);
     }
 
-    void addSettings(List<String> more) {
+    /** Adds settings from the next start on. */
+    public void addSettings(List<String> more) {
         settings.addAll(more);
     }
 

@@ -23,6 +23,9 @@ public final class Resends {
 
     private static final long BACKLOG_REPEAT_MILLIS = 2_000;
 
+    /** A large entry may queue behind those of other shards, and copies lengthen that queue. */
+    private static final long LARGE_REPEAT_MILLIS = 400;
+
     private final InstantSource clock;
     private final Map<GroupMember, Sent> last = new HashMap<>();
 
@@ -51,6 +54,9 @@ public final class Resends {
             repeats = before.repeats() + 1;
         }
         long due = now + Entries.sizeBytes(first) / BYTES_PER_MILLI;
+        if (Entries.sizeBytes(first) >= LargeWrites.BYTES_MIN) {
+            due += Math.min(BACKLOG_REPEAT_MILLIS, (repeats + 1) * LARGE_REPEAT_MILLIS);
+        }
         if (repeats > 1 && entries.size() > BACKLOG_ENTRIES) {
             due += BACKLOG_REPEAT_MILLIS;
         }

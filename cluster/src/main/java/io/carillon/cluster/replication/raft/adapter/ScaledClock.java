@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * MicroRaft's clock. It runs faster than real time, because MicroRaft counts in whole seconds.
@@ -17,6 +18,8 @@ public final class ScaledClock extends Clock {
 
     private final InstantSource source;
     private final double speed;
+    private final AtomicLong skippedMillis = new AtomicLong();
+    private long lastSourceMillis;
     private int slowdown = 1;
     private long baseSourceMillis;
     private long baseMillis = START_MILLIS;
@@ -28,7 +31,17 @@ public final class ScaledClock extends Clock {
 
     @Override
     public long millis() {
-        return at(source.millis());
+        return at(sourceMillis());
+    }
+
+    /** Keeps so much real time from counting toward timeouts. Any thread. */
+    public void skip(long millis) {
+        skippedMillis.addAndGet(millis);
+    }
+
+    private long sourceMillis() {
+        lastSourceMillis = Math.max(lastSourceMillis, source.millis() - skippedMillis.get());
+        return lastSourceMillis;
     }
 
     private long at(long sourceMillis) {
@@ -38,7 +51,7 @@ public final class ScaledClock extends Clock {
     /** From now on timeouts take so many times as long. */
     void slowDown(int factor) {
         if (factor != slowdown) {
-            long now = source.millis();
+            long now = sourceMillis();
             baseMillis = at(now);
             baseSourceMillis = now;
             slowdown = factor;

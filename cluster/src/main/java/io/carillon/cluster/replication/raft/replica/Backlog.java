@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft.replica;
 
+import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -7,15 +8,22 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts what the leaders of a node have appended and not committed. Any thread. */
 public final class Backlog {
     private final RaftSettings.Bounds bounds;
+    private final LargeWrites largeWrites;
     private final AtomicLong bytes = new AtomicLong();
     private final LongAdder committedRecords = new LongAdder();
 
-    public Backlog(RaftSettings.Bounds bounds) {
+    public Backlog(RaftSettings.Bounds bounds, LargeWrites largeWrites) {
+        this.largeWrites = largeWrites;
         this.bounds = bounds;
     }
 
     void appended(long more) {
+        largeWrites.add(more);
         bytes.addAndGet(more);
+    }
+
+    public LargeWrites largeWrites() {
+        return largeWrites;
     }
 
     void committed(int records, long less) {

@@ -1,6 +1,7 @@
 package io.carillon.cluster.replication.raft.replica;
 
 import io.carillon.cluster.replication.raft.adapter.GroupNode;
+import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.group.GroupId;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
@@ -30,6 +31,7 @@ final class ReplicaMaintenance {
     private final Applier applier;
     private final WriteGate gate;
     private final GroupRows rows;
+    private final LargeWrites largeWrites;
     private final InstantSource clock;
     private final CompactionSchedule compaction;
     private long compareAtMillis;
@@ -50,6 +52,7 @@ final class ReplicaMaintenance {
             Applier applier,
             WriteGate gate,
             GroupRows rows,
+            LargeWrites largeWrites,
             InstantSource clock,
             Random random) {
         this.group = group;
@@ -59,6 +62,7 @@ final class ReplicaMaintenance {
         this.applier = applier;
         this.gate = gate;
         this.rows = rows;
+        this.largeWrites = largeWrites;
         this.clock = clock;
         this.compaction = new CompactionSchedule(settings.retention(), clock.millis());
         this.compareAtMillis =
@@ -89,7 +93,9 @@ final class ReplicaMaintenance {
     /** The others have quicker disks, maybe; this one answers late, and may be gone altogether. */
     private void giveAwayIfDiskIsSlow() {
         long waiting = gate.waitingMillis();
-        if (waiting >= settings.timing().slowDiskMillis() * node.backoffFactor()
+        if (waiting
+                        >= settings.timing().slowDiskMillis() * node.backoffFactor()
+                                + largeWrites.allowanceMillis()
                 && node.leads()
                 && !isAlone) {
             LOG.warn(

@@ -69,6 +69,7 @@ public record ReplicaParts<R>(
         ConfigurationSeal seal,
         Leadership<R> leadership,
         ReplicaMaintenance upkeep,
+        KeepAlive keepAlive,
         Consumer<LongConsumer> digest,
         LongAdder diverged) {
 
@@ -187,9 +188,8 @@ public record ReplicaParts<R>(
             rows.countStored(stored.entries());
             builder.setRestoredState(restored(stored, ownSlot, messages));
         }
-        GroupNode node =
-                new GroupNode(
-                        builder, executor, new ScaledClock(clock, speed), messages, electionTimer);
+        ScaledClock raftClock = new ScaledClock(clock, speed);
+        GroupNode node = new GroupNode(builder, executor, raftClock, messages, electionTimer);
         made[0] = node;
 
         Appender<R> appender =
@@ -279,8 +279,10 @@ public record ReplicaParts<R>(
                         applier,
                         gate,
                         rows,
+                        shared.backlog().largeWrites(),
                         clock,
                         new Random(seed)),
+                new KeepAlive(shared, group, generation, frames, messages, raftClock),
                 done -> shared.digests().make(machine.ranges(), done),
                 shared.diverged());
     }

@@ -199,6 +199,11 @@ public final class ShardReplica<R> {
         return (rank < leader.number() ? rank : rank + 1) != parts.node().self().number();
     }
 
+    /** See {@link KeepAlive#send}. Any thread. */
+    public boolean keepAlive() {
+        return parts.keepAlive().send();
+    }
+
     /** Whether the shard has recently lost a leader unplanned. Any thread. */
     public boolean isUnstable() {
         return parts.node().backoffFactor() > 1;
@@ -317,6 +322,7 @@ public final class ShardReplica<R> {
         }
         parts.catchUp().tick();
         parts.upkeep().tick();
+        parts.keepAlive().update(parts.node());
         parts.leadership().tick();
         if (parts.upkeep().comparesNow()) {
             comparison.begin();
@@ -418,6 +424,7 @@ public final class ShardReplica<R> {
     private void halt() {
         stopped = true;
         parts.upkeep().stopped();
+        parts.keepAlive().stop();
         parts.node().stop();
         parts.gate().close();
     }

@@ -1,0 +1,86 @@
+package io.carillon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.testing.Seeds;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** P9 for a node that stops without closing a socket, and stays in Hazelcast's list. */
+class SilentFailureTest {
+    /** Simulated work takes no time, so this leaves a second of P9's five for it. */
+    private static final long SERVED_MILLIS_MAX = 4_000;
+
+    private Simulation simulation;
+    private SimNode faulty;
+    private List<SimNode> healthy;
+    private List<SimClient> clients;
+    private SimClient publisher;
+
+    static LongStream seeds() {
+        return Seeds.of(3);
+    }
+
+    private void begin(long seed) {
+        simulation = Simulation.ofSize(seed, 3);
+        simulation.pass(6_000 + 83 * (seed % 12));
+        faulty = simulation.nodes().stream().filter(node -> node.leads(0)).findAny().orElseThrow();
+        healthy = simulation.nodes().stream().filter(node -> !node.equals(faulty)).toList();
+        publisher = simulation.connect(healthy.getFirst(), "publisher", false);
+        clients =
+                IntStream.range(0, 24)
+                        .mapToObj(i -> simulation.connect(faulty, "c" + i, i % 2 == 0, "t"))
+                        .toList();
+        simulation.await(
+                "clients subscribe",
+                5_000,
+                () -> clients.stream().allMatch(SimClient::isSubscribed));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void sessionsPublishersAndNewSubscribersAreServedInTime(long seed) {
+        begin(seed);
+        faulty.pause(7_000);
+        publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        clients.forEach(client -> client.connect(healthy.getLast(), false));
+        SimClient subscriber = simulation.connect(healthy.getFirst(), "new", false, "other");
+
+        simulation.await(
+                "all are served",
+                SERVED_MILLIS_MAX,
+                () ->
+                        publisher.isDone()
+                                && subscriber.isSubscribed()
+                                && clients.stream().allMatch(SimClient::isIn));
+
+        assertEquals(1, simulation.ledger().accepted());
+        simulation.pass(5_000);
+        simulation.await("the node is back", 5_000, simulation::allReady);
+        healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
+        new Promises(simulation.world(), simulation.ledger(), clients).connections();
+        assertEquals(List.of(), simulation.world().bad);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aPauseOfThreeSecondsCostsNoMembershipConnectionOrMessage(long seed) {
+        begin(seed);
+        faulty.pause(3_000);
+        publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+
+        for (int millis = 0; millis < 8_000; millis += 50) {
+            simulation.pass(50);
+            healthy.forEach(node -> assertEquals(3, node.running().members.present().size()));
+        }
+
+        assertTrue(clients.stream().allMatch(each -> each.isIn() && !each.book.got.isEmpty()));
+        healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
+        assertEquals(List.of(), simulation.world().bad);
+    }
+}
