@@ -20,11 +20,11 @@
 
 {{/*
 True if nodes without another certificate get a generated one. A release that has TLS keeps it, and one without stays
-without, because the two kinds of node can't communicate. An offline rendering would generate a new CA each time.
+without, because a change takes two rollouts. An offline rendering would generate a new CA each time.
 */}}
 {{- define "carillon.generatesNodeTls" -}}
 {{- $generate := .Values.nodeTls.generate | default "new" -}}
-{{- if not (or (eq $generate "never") (dig "cluster" "tls" "" .Values.config)) -}}
+{{- if not (or (eq $generate "never") (omit (dig "cluster" "tls" dict .Values.config | default dict) "allowPlaintext")) -}}
 {{- if or
     (eq $generate "always")
     (and .Release.IsInstall (include "carillon.seesCluster" .))

@@ -355,7 +355,7 @@ cluster:
   #minorityGrace: 3s
   # How long a node may be down before its replicas are rebuilt on other nodes; 0 for never
   #replaceAfter: 0
-  # HOST:PORT for discovery and membership. Unencrypted, so use a private network
+  # HOST:PORT for discovery and membership. Unencrypted without cluster.tls
   #bind: 127.0.0.1:5701
   # Address advertised for cluster.bind, if other nodes must use a different one
   #publicAddress: 10.0.0.1:5701
@@ -386,7 +386,7 @@ cluster:
     # How long a pod that is scaled away may move its replicas before node.shutdownTimeout begins
     #decommissionTimeout: 5m
   tls:
-    # This node's certificate chain (PEM) for mutual TLS (mTLS) on cluster.peerBind
+    # This node's certificate chain (PEM) for mutual TLS (mTLS) between nodes
     #certificate: node.pem
     # PEM file of the certificate's private key
     #privateKey: node.key
@@ -394,6 +394,8 @@ cluster:
     #privateKeyPassword: secret
     # Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias: cluster.tls.ca
     #authority: nodes-ca.pem
+    # Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts
+    #allowPlaintext: false
 
 # Limits per user or group, by name; the first match applies. Set the same on all nodes.
 classes:

@@ -347,8 +347,7 @@ public record CarillonConfig(
         auth.jwt().ifPresent(jwt -> warnings.addAll(jwt.warnings()));
         if (get(ClusterKeys.ENABLED)) {
             warnings.addAll(
-                    ClusterKeys.warnings(
-                            get(ClusterKeys.SIZE), addresses, discovery, clusterTls.isPresent()));
+                    ClusterKeys.warnings(get(ClusterKeys.SIZE), addresses, discovery, clusterTls));
         }
         warnings.addAll(memory.warnings());
         if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {

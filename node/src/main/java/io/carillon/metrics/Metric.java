@@ -296,6 +296,8 @@ public enum Metric {
     CLUSTER_NODES(GAUGE, "cluster.nodes", "Reachable nodes, including this one"),
     CLUSTER_NODES_EXPECTED(
             GAUGE, "cluster.nodes.expected", "Expected number of nodes in the cluster"),
+    CLUSTER_NODES_LINKED(
+            GAUGE, "cluster.nodes.linked", "Reachable nodes that are in another Hazelcast cluster"),
     CLUSTER_MAJORITY(
             GAUGE, "cluster.majority", "1 while a quorum (majority) of nodes is reachable"),
     SHARDS_WITHOUT_QUORUM(
@@ -348,6 +350,7 @@ public enum Metric {
             "direction",
             "received",
             "Route updates exchanged between nodes"),
+    ROUTES_LOADED(COUNTER, "routes.loaded", "Routes loaded from Hazelcast when this node joined"),
     ROUTE_REPAIRS(COUNTER, "routes.repairs", "Route resynchronizations after missed updates"),
     ROUTE_TIMEOUTS(
             COUNTER, "routes.timeouts", "SUBACKs sent after waiting for other nodes timed out"),

@@ -216,7 +216,8 @@ final class ClusterConfigTest {
                                 file,
                                 file,
                                 new KeyPassword(Optional.empty(), "cluster.tls.privateKeyPassword"),
-                                file)),
+                                file,
+                                false)),
                 clustered(
                                 "cluster.tls.certificate=" + file,
                                 "cluster.tls.privateKey=" + file,

@@ -72,6 +72,7 @@ final class DefaultsTest {
             cluster.replicas 3
             cluster.shards 16
             cluster.size 3
+            cluster.tls.allowPlaintext false
             delayed.enabled false
             delayed.maxBytes 4294967296
             delayed.maxBytesPerUser 268435456

@@ -18,6 +18,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,19 @@ final class NodeCertificatesIT {
 
     private String upgrade() {
         return kubernetes.upgrade(Chart.FOLDER).call().getOutput();
+    }
+
+    @Test
+    void allowingPlaintextKeepsTheGeneratedCertificate() throws Exception {
+        Path values =
+                Files.writeString(
+                        folder.resolve("v.yaml"),
+                        "nodeTls: {generate: always}\nconfig: {cluster: {tls: {allowPlaintext: true}}}");
+        String rendered = Chart.render(values).objects().toString();
+        for (String expected :
+                List.of(SECRET, "allowPlaintext: true", "authority: /etc/carillon/nodes/ca.crt")) {
+            assertTrue(rendered.contains(expected), expected);
+        }
     }
 
     /** As the nodes' links do. */

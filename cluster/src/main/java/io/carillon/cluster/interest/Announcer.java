@@ -268,7 +268,7 @@ public final class Announcer {
 
     private void changed(long hash, Change change) {
         version++;
-        unwrittenPages.set(Pages.numberOf(hash));
+        unwrittenPages.set(PageLayout.slotOf(hash));
         if (!begun) {
             return;
         }

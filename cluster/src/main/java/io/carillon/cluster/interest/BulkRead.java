@@ -2,16 +2,15 @@ package io.carillon.cluster.interest;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.MessageCodec.SharedPage;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an owner's pages from the shared map, where next to nothing is known of many strings: so a
- * node that joins takes them from all members instead of having every announcer's loop send them.
- * What is read may be old; the repair that follows compares it. On the loop.
+ * Reads a source's pages from the shared map, so a node that joins takes them from all members
+ * instead of having every announcer's loop send them. What is read may be old; the repair that
+ * follows compares it. On the loop.
  */
 final class BulkRead {
-    /** Fewer strings come from the announcer as quickly. */
-    static final int STRINGS_MIN = 8_192;
 
     private static final int READS_MAX = 16;
     private static final int IDLE_TICKS_MAX = 5;
@@ -20,6 +19,9 @@ final class BulkRead {
     private final SourceEpoch sourceEpoch;
     private final NodeId announcingNode;
     private final InterestContext here;
+    private final Iterator<PageLayout> candidates;
+    private PageLayout layout;
+    private boolean found;
     private int next;
     private int reading;
     private int idleTicks;
@@ -29,7 +31,10 @@ final class BulkRead {
             RemoteInterest remote,
             SourceEpoch sourceEpoch,
             NodeId announcingNode,
+            long strings,
             InterestContext here) {
+        this.candidates = PageLayout.candidates(strings).iterator();
+        this.layout = candidates.next();
         this.remote = remote;
         this.sourceEpoch = sourceEpoch;
         this.announcingNode = announcingNode;
@@ -37,8 +42,13 @@ final class BulkRead {
     }
 
     void start() {
-        while (reading < READS_MAX && next < SharedPages.PAGES) {
-            SharedPages.PageKey key = new SharedPages.PageKey(sourceEpoch.source(), next);
+        if (reading == 0 && next == layout.pages() && !found && candidates.hasNext()) {
+            layout = candidates.next();
+            next = 0;
+        }
+        while (reading < READS_MAX && next < layout.pages()) {
+            SharedPages.PageKey key =
+                    new SharedPages.PageKey(sourceEpoch.source(), layout.numberOf(next));
             next++;
             reading++;
             here.pages()
@@ -84,6 +94,8 @@ final class BulkRead {
             SharedPage page = MessageCodec.decodeSharedPage(content);
             if (page.sourceEpoch().equals(sourceEpoch)) {
                 remote.held().apply(page.wants());
+                found = true;
+                here.counters().stringsLoaded += page.wants().size();
             }
         } catch (MalformedMessage e) {
             here.counters().refusedMessages++; // the announcer has what stood there

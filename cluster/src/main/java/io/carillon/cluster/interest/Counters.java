@@ -8,6 +8,7 @@ final class Counters {
     long rangesAsked;
     long stringsFetched;
     long bulkReads;
+    long stringsLoaded;
     long barriers;
     long barrierTimeouts;
     long leftBehind;

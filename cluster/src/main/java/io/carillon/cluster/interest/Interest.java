@@ -255,6 +255,7 @@ public final class Interest implements AutoCloseable {
                 counters.rangesAsked,
                 counters.stringsFetched,
                 counters.bulkReads,
+                counters.stringsLoaded,
                 counters.barriers,
                 counters.barrierTimeouts,
                 counters.leftBehind,

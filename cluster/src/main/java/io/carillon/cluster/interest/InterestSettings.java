@@ -11,8 +11,6 @@ package io.carillon.cluster.interest;
  * @param unappliedChangesMax changes sent to a peer and not confirmed, per owner; beyond that it is
  *     told a digest later, and fetches what it lacks, instead of being sent more
  * @param pageBytesPerTick bytes written to the shared map per tick
- * @param sharedStringsMin a source with fewer strings is not written to the shared map: fetching it
- *     from its announcer is cheaper than a map operation per page
  */
 public record InterestSettings(
         String hashSecret,
@@ -20,15 +18,14 @@ public record InterestSettings(
         long reconcileMillis,
         long barrierMillisMax,
         long unappliedChangesMax,
-        long pageBytesPerTick,
-        int sharedStringsMin) {
+        long pageBytesPerTick) {
 
     /**
      * Ticks of 200 ms, digests every 10 s, barriers of at most 5 s, 262,144 unconfirmed changes,
-     * 256 KiB a tick for sources from 65,536 strings on.
+     * 256 KiB a tick.
      */
     public static InterestSettings of(String hashSecret) {
-        return new InterestSettings(hashSecret, 200, 10_000, 5_000, 262_144, 256L << 10, 65_536);
+        return new InterestSettings(hashSecret, 200, 10_000, 5_000, 262_144, 256L << 10);
     }
 
     public InterestSettings {

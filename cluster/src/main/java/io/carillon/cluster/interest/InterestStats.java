@@ -14,6 +14,7 @@ package io.carillon.cluster.interest;
  * @param rangesAsked questions asked in these comparisons
  * @param stringsFetched strings that came as answers
  * @param bulkReads times that an owner was read from the shared map first
+ * @param stringsLoaded strings that came from the shared map
  * @param barriers barriers made; one serves all callers of a turn
  * @param barrierTimeouts barriers that ended by time
  * @param leftBehind times that a peer was sent no more changes since it had too many to apply
@@ -32,6 +33,7 @@ public record InterestStats(
         long rangesAsked,
         long stringsFetched,
         long bulkReads,
+        long stringsLoaded,
         long barriers,
         long barrierTimeouts,
         long leftBehind,

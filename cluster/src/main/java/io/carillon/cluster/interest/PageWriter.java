@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * a page once for all changes since it was written last. What waits is a bit per page. On the loop.
  */
 final class PageWriter {
+    /** Below the largest layout, changes are gathered for this long: each rewrites a whole page. */
+    private static final int SMALL_SOURCE_TICKS = 5;
+
+    /** A reader fetches what does not fit from the announcer. */
+    private static final int PAGE_CHARS_MAX = 256 << 10;
+
     private final InterestContext here;
     private final LocalSources localSources;
 
@@ -29,6 +35,9 @@ final class PageWriter {
     /** The pages of each owner that may be in the map: others need not be removed. */
     private final Map<InterestSource, BitSet> present = new HashMap<>();
 
+    private final Map<InterestSource, PageLayout> layouts = new HashMap<>();
+
+    private long ticks;
     private boolean writing;
 
     /** The first write empties what a former start has left in the map. */
@@ -48,6 +57,7 @@ final class PageWriter {
         if (writing) {
             return;
         }
+        ticks++;
         List<Page> pages = new ArrayList<>();
         long bytes = 0;
         while (bytes < here.settings().pageBytesPerTick() && !left.isEmpty()) {
@@ -58,33 +68,53 @@ final class PageWriter {
                 bytes += (long) PageKey.BYTES * its.cardinality();
             }
         }
+        for (Announcer each : localSources.all()) {
+            if (isDue(each) && !round.contains(each)) {
+                round.add(each);
+            }
+        }
         @Nullable Announcer next;
-        while (bytes < here.settings().pageBytesPerTick() && (next = nextAnnouncer()) != null) {
-            bytes += take(next, pages, here.settings().pageBytesPerTick() - bytes);
+        while (bytes < here.settings().pageBytesPerTick() && (next = round.poll()) != null) {
+            if (next.speaks()) {
+                bytes += take(next, pages, here.settings().pageBytesPerTick() - bytes);
+            }
         }
         if (!pages.isEmpty() || !emptied) {
             write(pages);
         }
     }
 
-    private @Nullable Announcer nextAnnouncer() {
-        if (round.isEmpty()) {
-            round.addAll(localSources.all());
+    private boolean isDue(Announcer announcer) {
+        if (!announcer.speaks() || announcer.unwrittenPages().isEmpty()) {
+            return false;
         }
-        while (!round.isEmpty()) {
-            Announcer next = round.peek();
-            if (next.speaks() && !next.unwrittenPages().isEmpty() && isShared(next)) {
-                return next;
-            }
-            round.remove();
+        if (PageLayout.of(announcer.table().size()) == PageLayout.LARGE) {
+            return true;
         }
-        return null;
+        return ticks % SMALL_SOURCE_TICKS == 0
+                && (here.pages().takesSmallSources() || !presentOf(announcer.source()).isEmpty());
     }
 
-    /** A source that has shrunk is kept up to date while it has pages in the map. */
-    private boolean isShared(Announcer announcer) {
-        return announcer.table().size() >= here.settings().sharedStringsMin()
-                || !presentOf(announcer.source()).isEmpty();
+    private PageLayout chooseLayout(Announcer announcer) {
+        List<PageLayout> fitting =
+                here.pages().takesSmallSources()
+                        ? PageLayout.candidates(announcer.table().size())
+                        : List.of(PageLayout.LARGE);
+        PageLayout layout = layouts.get(announcer.source());
+        if (layout == null || !fitting.contains(layout)) {
+            layout = fitting.getFirst();
+            layouts.put(announcer.source(), layout);
+            announcer.rewritePages();
+        }
+        return layout;
+    }
+
+    private static List<Change.Add> truncate(List<Change.Add> wants) {
+        int count = 0;
+        for (int chars = 0; count < wants.size() && chars < PAGE_CHARS_MAX; count++) {
+            chars += wants.get(count).string().length() + wants.get(count).attributes().length();
+        }
+        return wants.subList(0, count);
     }
 
     private BitSet presentOf(InterestSource source) {
@@ -94,10 +124,19 @@ final class PageWriter {
     private long take(Announcer announcer, List<Page> pages, long bytesMax) {
         BitSet its = presentOf(announcer.source());
         long bytes = 0;
-        int number;
-        while (bytes < bytesMax && (number = announcer.unwrittenPages().nextSetBit(0)) >= 0) {
-            announcer.unwrittenPages().clear(number);
-            List<Change.Add> wants = announcer.table().wants(Pages.rangeOf(number));
+        PageLayout layout = chooseLayout(announcer);
+        its.stream()
+                .filter(number -> !layout.has(number))
+                .forEach(
+                        number ->
+                                pages.add(new Page(new PageKey(announcer.source(), number), null)));
+        int slots = layout.slotsPerPage();
+        int slot;
+        while (bytes < bytesMax && (slot = announcer.unwrittenPages().nextSetBit(0)) >= 0) {
+            int index = slot / slots;
+            int number = layout.numberOf(index);
+            announcer.unwrittenPages().clear(index * slots, (index + 1) * slots);
+            List<Change.Add> wants = truncate(announcer.table().wants(layout.rangeOf(index)));
             PageKey key = new PageKey(announcer.source(), number);
             if (!wants.isEmpty()) {
                 byte[] content =
@@ -136,8 +175,10 @@ final class PageWriter {
             Announcer announcer = localSources.of(each.key().source());
             if (announcer == null) {
                 left.add(each.key().source());
-            } else {
+            } else if (PageLayout.LARGE.has(each.key().number())) {
                 announcer.unwrittenPages().set(each.key().number());
+            } else {
+                announcer.rewritePages();
             }
         }
     }

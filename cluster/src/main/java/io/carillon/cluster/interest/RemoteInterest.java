@@ -100,6 +100,7 @@ final class RemoteInterest {
         if (isOver(from, state.sourceEpoch().epoch())) {
             return;
         }
+        boolean isNew = epoch == null;
         boolean continues = continues(from, state.sourceEpoch().epoch());
         adopt(from, state.sourceEpoch().epoch());
         if (continues && (phase == Phase.REPAIRING || phase == Phase.READING)) {
@@ -111,13 +112,9 @@ final class RemoteInterest {
             return;
         }
         held.reserve(state.digest().count());
-        // Who has confirmed versions of this source epoch must not take back what older pages don't
-        // have.
-        if (!state.sourceEpoch().epoch().equals(completeIn)
-                && held.table().size() < state.digest().count() / 2
-                && state.digest().count()
-                        >= Math.max(BulkRead.STRINGS_MIN, here.settings().sharedStringsMin())) {
-            read();
+        // Only a new copy: confirmed strings must not be overwritten from older pages.
+        if (isNew && here.pages().isJoining()) {
+            read(state.digest().count());
         } else {
             repair();
         }
@@ -290,10 +287,10 @@ final class RemoteInterest {
         repair.start();
     }
 
-    private void read() {
+    private void read(long strings) {
         rest(Phase.READING);
         here.counters().bulkReads++;
-        bulkRead = new BulkRead(this, sourceEpoch(), announcingNode(), here);
+        bulkRead = new BulkRead(this, sourceEpoch(), announcingNode(), strings, here);
         bulkRead.start();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * blocks; stages may complete on any thread.
  */
 public interface SharedPages {
-    /** Pages of an owner, numbered from 0. */
+    /** The most pages that a source has. */
     int PAGES = 1_024;
 
     /** The key of a page in a node's part. */
@@ -35,6 +35,22 @@ public interface SharedPages {
      * @param content null if there is nothing on it: its key is to go
      */
     record Page(PageKey key, byte @Nullable [] content) {}
+
+    /**
+     * False below feature level 3, where Hazelcast's traffic may be plaintext despite TLS on the
+     * links.
+     */
+    default boolean takesSmallSources() {
+        return true;
+    }
+
+    /**
+     * False once this node serves. Reads block while a member hangs, which must not delay a
+     * failover.
+     */
+    default boolean isJoining() {
+        return true;
+    }
 
     /** Writes these pages of this node's part; there is one call under way at a time. */
     CompletionStage<Void> write(List<Page> pages);

@@ -7,6 +7,8 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.Loop;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -14,7 +16,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +39,7 @@ public final class ClusterMember {
     private final Loop loop;
     private final InstantSource clock;
     private final Members members;
+    private final LinkedMembers linked;
     private final HazelcastInstance hazelcast;
     private final List<Shared> maps = new ArrayList<>();
     private volatile boolean leaving;
@@ -43,11 +49,13 @@ public final class ClusterMember {
             Loop loop,
             InstantSource clock,
             Members members,
+            LinkedMembers linked,
             HazelcastInstance hazelcast) {
         this.settings = settings;
         this.loop = loop;
         this.clock = clock;
         this.members = members;
+        this.linked = linked;
         this.hazelcast = hazelcast;
     }
 
@@ -56,14 +64,32 @@ public final class ClusterMember {
      * seconds; never on the loop.
      *
      * @param loop where everything is told and asked
+     * @param finalized completes once the cluster is at feature level 3
      * @throws JoinFailed if the address can't be bound, or the nodes there refuse this one
      */
-    public static ClusterMember start(MemberSettings settings, Loop loop, InstantSource clock)
+    public static ClusterMember start(
+            MemberSettings settings,
+            Loop loop,
+            InstantSource clock,
+            Optional<PeerTls> peerTls,
+            CompletionStage<?> finalized)
             throws JoinFailed {
         OwnName.SYSTEM.await(settings.reachedAt());
         Members members = new Members(loop, clock, settings.card());
-        HazelcastInstance hazelcast = launch(settings, members);
-        ClusterMember member = new ClusterMember(settings, loop, clock, members, hazelcast);
+        LinkedMembers linked = new LinkedMembers(settings, loop, clock, members::update);
+        MemberTls tls = new MemberTls(peerTls);
+        finalized.thenRun(
+                () -> {
+                    tls.finalized();
+                    loop.offer(linked::enable);
+                });
+        JoinInterceptor interceptor =
+                new JoinInterceptor(
+                        Greeting.of(settings, tls.isOffered()),
+                        tls,
+                        (node, address) -> loop.offer(() -> linked.discovered(node, address)));
+        HazelcastInstance hazelcast = launch(settings, members, interceptor, tls);
+        ClusterMember member = new ClusterMember(settings, loop, clock, members, linked, hazelcast);
         String refusal = Admission.of(member.cards()).refused().get(settings.card());
         if (refusal != null) {
             member.leave();
@@ -78,6 +104,20 @@ public final class ClusterMember {
         }
         member.watch();
         return member;
+    }
+
+    /**
+     * Also counts nodes of other Hazelcast clusters as members. Any thread.
+     *
+     * @param clocks receives their machines' times, on the loop
+     */
+    public void linkThrough(PeerCalls calls, ObjLongConsumer<NodeId> clocks) {
+        loop.offer(() -> linked.start(calls, clocks));
+    }
+
+    /** The number of members in other Hazelcast clusters. Any thread. */
+    public int linkedCount() {
+        return linked.count();
     }
 
     /** Who is there. */
@@ -143,7 +183,8 @@ public final class ClusterMember {
         within(LEAVE_MAX, hazelcast.getLifecycleService()::terminate);
     }
 
-    private static HazelcastInstance launch(MemberSettings settings, Members members)
+    private static HazelcastInstance launch(
+            MemberSettings settings, Members members, JoinInterceptor interceptor, MemberTls tls)
             throws JoinFailed {
         // Some of its loggers belong to no instance and know only this.
         System.setProperty("hazelcast.logging.type", "slf4j");
@@ -152,8 +193,12 @@ public final class ClusterMember {
             Config config =
                     MemberConfig.of(
                             settings,
-                            all -> members.isMajority(Admission.of(cards(all)).accepted().size()));
-            return HazelcastLauncher.member(config);
+                            interceptor,
+                            all ->
+                                    members.hasMajority()
+                                            || members.isMajority(
+                                                    Admission.of(cards(all)).accepted().size()));
+            return HazelcastLauncher.member(config, tls);
         } catch (UnknownHostException e) {
             throw new JoinFailed(
                     "cluster.bind " + settings.bind() + ": cannot resolve host " + e.getMessage(),
@@ -206,12 +251,13 @@ public final class ClusterMember {
 
     private void refresh() {
         if (!leaving) {
-            members.update(cards());
+            linked.listed(cards());
         }
     }
 
     private void withdraw() {
         maps.forEach(Shared::stop);
+        linked.stop();
         members.update(List.of());
     }
 
@@ -264,6 +310,7 @@ public final class ClusterMember {
         @Override
         public void expelled(String reason) {
             leaving = true;
+            linked.stop();
             Thread.ofVirtual()
                     .name("cluster-stop")
                     .start(hazelcast.getLifecycleService()::terminate);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * the machine in the middle. Nodes tell each other by how much their machines' clocks are ahead of
  * a time that they share. On the loop, but for the time itself.
  */
-public final class ClusterTime implements InstantSource, OwnPart, Follower {
+public final class ClusterTime implements InstantSource, OwnPart, Follower, MembersListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
     private static final String AHEAD = "ahead";
     private static final long INTERVAL_MILLIS = 1_000;
@@ -76,6 +76,24 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower {
         }
         choose();
         warn(now - middle);
+    }
+
+    /**
+     * Takes the machine time of a node in another Hazelcast cluster, which shares no time with this
+     * one.
+     */
+    public void observed(NodeId node, long machineMillis) {
+        long now = machineMillis - sharedMillis.getAsLong();
+        Long before = ahead.get(node);
+        if (before == null || Math.abs(now - before) >= CHANGE_MILLIS) {
+            ahead.put(node, now);
+            choose();
+        }
+    }
+
+    @Override
+    public void joined(Peer peer) {
+        choose();
     }
 
     private long aheadNow() {

@@ -1,5 +1,7 @@
 package io.carillon.cluster.membership;
 
+import com.hazelcast.instance.BuildInfoProvider;
+import com.hazelcast.version.MemberVersion;
 import io.carillon.cluster.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StreamCorruptedException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first bytes that members exchange on a connection. Its layout stays as it is in all releases;
@@ -16,15 +19,39 @@ import java.io.StreamCorruptedException;
  *
  * @param cluster the name of the cluster that the node belongs to
  * @param member where the node's member listens
+ * @param details null if the node's release does not support feature level 3
  */
-record Greeting(String cluster, NodeId node, HostPort member) {
+record Greeting(String cluster, NodeId node, HostPort member, @Nullable Details details) {
     private static final int MAGIC = 0x6361726c;
 
     /** Of all that follows the length. */
     private static final int BYTES_MAX = 4_096;
 
-    static Greeting of(MemberSettings settings) {
-        return new Greeting(settings.cluster(), settings.card().node(), settings.reachedAt());
+    /** Of all releases that send no details. */
+    private static final String FIRST_HAZELCAST_VERSION = "5.7";
+
+    /**
+     * What a greeting carries from feature level 3 on.
+     *
+     * @param hazelcastVersion major and minor
+     * @param peer where the node's links listen
+     */
+    record Details(boolean offersTls, String hazelcastVersion, HostPort peer) {}
+
+    static Greeting of(MemberSettings settings, boolean offersTls) {
+        String version =
+                MemberVersion.of(BuildInfoProvider.getBuildInfo().getVersion())
+                        .asVersion()
+                        .toString();
+        return new Greeting(
+                settings.cluster(),
+                settings.card().node(),
+                settings.reachedAt(),
+                new Details(offersTls, version, settings.card().peer()));
+    }
+
+    String hazelcastVersion() {
+        return details == null ? FIRST_HAZELCAST_VERSION : details.hazelcastVersion();
     }
 
     /** Whether both are of one cluster. */
@@ -38,6 +65,11 @@ record Greeting(String cluster, NodeId node, HostPort member) {
         field.writeUTF(cluster);
         field.writeUTF(node.name());
         field.writeUTF(member.toString());
+        if (details != null) {
+            field.writeBoolean(details.offersTls());
+            field.writeUTF(details.hazelcastVersion());
+            field.writeUTF(details.peer().toString());
+        }
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(whole);
         out.writeInt(MAGIC);
@@ -68,7 +100,15 @@ record Greeting(String cluster, NodeId node, HostPort member) {
         try {
             DataInputStream field = new DataInputStream(new ByteArrayInputStream(bytes));
             return new Greeting(
-                    field.readUTF(), new NodeId(field.readUTF()), HostPort.parse(field.readUTF()));
+                    field.readUTF(),
+                    new NodeId(field.readUTF()),
+                    HostPort.parse(field.readUTF()),
+                    field.available() == 0
+                            ? null
+                            : new Details(
+                                    field.readBoolean(),
+                                    field.readUTF(),
+                                    HostPort.parse(field.readUTF())));
         } catch (IOException | IllegalArgumentException e) {
             throw (IOException)
                     new StreamCorruptedException("its handshake is malformed").initCause(e);

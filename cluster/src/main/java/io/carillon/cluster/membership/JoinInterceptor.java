@@ -1,18 +1,22 @@
 package io.carillon.cluster.membership;
 
 import com.hazelcast.nio.MemberSocketInterceptor;
+import io.carillon.cluster.NodeId;
 import io.carillon.timing.ThrottledLog;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.net.Socket;
 import java.util.Properties;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Lets only nodes of this cluster talk to this member. Both sides of a connection greet each other
  * before Hazelcast hears of it; of two clusters neither lets the other in, and both say why.
- * Hazelcast would keep them apart by its own means, but can say on neither side who is meant.
+ * Hazelcast would keep them apart by its own means, but can say on neither side who is meant. The
+ * TLS handshake follows the greetings.
  *
  * <p>Threads of Hazelcast's that may block.
  */
@@ -22,10 +26,22 @@ final class JoinInterceptor implements MemberSocketInterceptor {
     /** The other side answers at once, or is no node. */
     private static final int GREETING_MILLIS_MAX = 2_000;
 
+    private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+
     private final Greeting own;
+    private final MemberTls tls;
+    private final BiConsumer<NodeId, HostPort> otherVersion;
+    private final PendingHandshakes pending = new PendingHandshakes(HANDSHAKE_MILLIS_MAX);
     private final ThrottledLog seldom = new ThrottledLog();
 
-    JoinInterceptor(Greeting own) {
+    /**
+     * Creates the interceptor for both ends of connections.
+     *
+     * @param otherVersion receives the link address of a node with another Hazelcast version
+     */
+    JoinInterceptor(Greeting own, MemberTls tls, BiConsumer<NodeId, HostPort> otherVersion) {
+        this.tls = tls;
+        this.otherVersion = otherVersion;
         this.own = own;
     }
 
@@ -34,21 +50,26 @@ final class JoinInterceptor implements MemberSocketInterceptor {
 
     @Override
     public void onConnect(Socket socket) throws IOException {
-        exchangeGreetings(socket);
+        handshake(socket, true);
     }
 
     @Override
     public void onAccept(Socket socket) throws IOException {
-        exchangeGreetings(socket);
+        handshake(socket, false);
     }
 
-    private void exchangeGreetings(Socket socket) throws IOException {
+    private void handshake(Socket socket, boolean isClient) throws IOException {
         String remote = String.valueOf(socket.getRemoteSocketAddress());
         int timeoutMillis = socket.getSoTimeout();
+        Runnable ended = pending.begin(socket);
         try {
             socket.setSoTimeout(GREETING_MILLIS_MAX);
             own.write(socket.getOutputStream());
-            judge(Greeting.read(socket.getInputStream()));
+            Greeting other = Greeting.read(socket.getInputStream());
+            judge(other);
+            socket.setSoTimeout(HANDSHAKE_MILLIS_MAX);
+            secure(socket, isClient, other);
+            requireSameVersion(other);
             socket.setSoTimeout(timeoutMillis);
         } catch (StreamCorruptedException e) {
             say(
@@ -56,7 +77,43 @@ final class JoinInterceptor implements MemberSocketInterceptor {
                                     + " restrict that port to cluster nodes")
                             .formatted(remote, own.member(), e.getMessage()));
             throw e;
+        } finally {
+            ended.run();
         }
+    }
+
+    private void secure(Socket socket, boolean isClient, Greeting other) throws IOException {
+        try {
+            tls.secure(socket, isClient, other.details());
+        } catch (SSLException e) {
+            say(
+                    ("TLS failure with node %s at %s on cluster.bind: %s; check that cluster.tls of each node"
+                                    + " trusts the other's CA")
+                            .formatted(
+                                    other.node(),
+                                    socket.getInetAddress().getHostAddress(),
+                                    e.getMessage()));
+            throw e;
+        }
+    }
+
+    /**
+     * Hazelcast shuts down a member that tries to join another minor version, so they must not
+     * meet.
+     */
+    private void requireSameVersion(Greeting other) throws IOException {
+        if (other.hazelcastVersion().equals(own.hazelcastVersion())) {
+            return;
+        }
+        Greeting.Details details = other.details();
+        if (details != null) {
+            otherVersion.accept(other.node(), details.peer());
+        }
+        say(
+                ("node %s runs Hazelcast %s and this node runs %s; they serve one cluster only at feature level 3"
+                                + " or later. Complete the upgrade")
+                        .formatted(other.node(), other.hazelcastVersion(), own.hazelcastVersion()));
+        throw new IOException("it runs Hazelcast " + other.hazelcastVersion());
     }
 
     private void judge(Greeting other) throws IOException {

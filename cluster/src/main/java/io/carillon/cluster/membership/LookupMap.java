@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * the node starts, and looks up single entries of the others'. Nobody follows it, and no node keeps
  * a copy to write again: entries may get lost, and then the writer is told.
  *
- * <p>Keys and values travel between nodes in plain text. Calls are on the loop of the {@link
- * ClusterMember} and don't block; stages complete on any thread.
+ * <p>Calls are on the loop of the {@link ClusterMember} and don't block; stages complete on any
+ * thread.
  */
 public final class LookupMap extends Shared {
     private final Loop loop;

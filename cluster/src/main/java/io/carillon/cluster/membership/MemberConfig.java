@@ -3,6 +3,7 @@ package io.carillon.cluster.membership;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.AdvancedNetworkConfig;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
@@ -13,6 +14,7 @@ import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.SocketInterceptorConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
 import com.hazelcast.config.TcpIpConfig;
+import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.splitbrainprotection.HeartbeatAware;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionFunction;
@@ -79,7 +81,10 @@ final class MemberConfig {
      *
      * @param isMajority whether these members are enough for the maps to be written
      */
-    static Config of(MemberSettings settings, Predicate<Collection<Member>> isMajority)
+    static Config of(
+            MemberSettings settings,
+            JoinInterceptor interceptor,
+            Predicate<Collection<Member>> isMajority)
             throws UnknownHostException {
         Config config = new Config();
         config.setClusterName(settings.cluster());
@@ -96,7 +101,13 @@ final class MemberConfig {
         // Whoever reaches the port can send objects: of Hazelcast's and Java's classes only.
         config.getSerializationConfig()
                 .setJavaSerializationFilterConfig(new JavaSerializationFilterConfig());
-        network(config, settings);
+        network(config, settings, interceptor);
+        // Threads start on demand. The spare ones let a new connection displace a stalled
+        // handshake.
+        config.addExecutorConfig(
+                new ExecutorConfig(
+                        ExecutionService.IO_EXECUTOR,
+                        PendingHandshakes.COUNT_MAX + ExecutorConfig.DEFAULT_POOL_SIZE));
         config.addSplitBrainProtectionConfig(protection(isMajority));
         config.addMapConfig(maps());
         return config;
@@ -114,7 +125,7 @@ final class MemberConfig {
     }
 
     /** One port, for members only: there is no endpoint for clients, REST or anything else. */
-    private static void network(Config config, MemberSettings settings)
+    private static void network(Config config, MemberSettings settings, JoinInterceptor interceptor)
             throws UnknownHostException {
         boolean any = MemberSettings.isWildcard(settings.bind());
         ServerSocketEndpointConfig endpoint =
@@ -124,9 +135,7 @@ final class MemberConfig {
         endpoint.setSocketConnectTimeoutSeconds(CONNECT_SECONDS_MAX);
         endpoint.setSocketLingerSeconds(-1); // closes in order, where the default resets
         endpoint.setSocketInterceptorConfig(
-                new SocketInterceptorConfig()
-                        .setEnabled(true)
-                        .setImplementation(new JoinInterceptor(Greeting.of(settings))));
+                new SocketInterceptorConfig().setEnabled(true).setImplementation(interceptor));
         if (any || settings.publicAddress() != null) {
             endpoint.setPublicAddress(settings.reachedAt().toString());
         }

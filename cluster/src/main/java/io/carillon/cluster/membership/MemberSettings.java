@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the cluster's name; nodes of another one are refused
  * @param card what this node tells the others about itself
- * @param bind where members talk to each other; plain text, so a network of their own
+ * @param bind where members talk to each other
  * @param publicAddress where the others reach that; null if it is the same
  */
 public record MemberSettings(

@@ -15,8 +15,7 @@ import java.util.Map;
  * that an acknowledgement depends on may live only here. Without a majority changes are gathered
  * and written when it is there again.
  *
- * <p>Keys and values travel between nodes in plain text. Everything belongs to the loop of the
- * {@link ClusterMember}.
+ * <p>Everything belongs to the loop of the {@link ClusterMember}.
  */
 public final class SharedMap extends Shared {
     private final Loop loop;

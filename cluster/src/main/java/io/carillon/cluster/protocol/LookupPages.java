@@ -9,10 +9,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of what nodes want, in a map of the whole cluster. */
-public record LookupPages(LookupMap map) implements SharedPages {
+public record LookupPages(LookupMap map, BooleanSupplier finalized, BooleanSupplier serving)
+        implements SharedPages {
+    @Override
+    public boolean takesSmallSources() {
+        return finalized.getAsBoolean();
+    }
+
+    @Override
+    public boolean isJoining() {
+        return !serving.getAsBoolean();
+    }
+
     @Override
     public CompletionStage<Void> write(List<Page> pages) {
         Map<String, byte[]> put = new HashMap<>();

@@ -9,6 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how peers get what they lack: lost changes, too many of them, all of it. */
 class CatchingUpTest extends ThreeNodes {
@@ -110,6 +112,41 @@ class CatchingUpTest extends ThreeNodes {
         assertTrue(b.stats().stringsFetched() < 200, b.stats()::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0, 1, 1",
+        "1, 255, 1",
+        "255, 256, 16",
+        "256, 128, 16",
+        "256, 127, 1",
+        "300, 5000, 128",
+        "5000, 3, 1"
+    })
+    void aJoiningNodeLoadsSourcesOfEverySizeFromTheSharedMap(int before, int strings, int pages) {
+        many(a, a.owner, before);
+        network.run(1_000);
+        many(a, a.owner, strings);
+        for (int i = strings; i < before; i++) {
+            a.withdraw(a.owner, "s/" + i);
+        }
+        network.run(1_000);
+        assertEquals(pages, network.pages.parts.get(a.id).size());
+        network.connect(a, b);
+        network.run(500);
+        assertAgree(a, a.owner, b);
+        assertEquals(strings, b.stats().stringsLoaded());
+        assertEquals(0, b.stats().stringsFetched());
+    }
+
+    @Test
+    void aServingNodeNeverWaitsForTheSharedMap() {
+        network.pages.joining = false;
+        many(a, a.owner, 100);
+        connected();
+        assertAgree(a, a.owner, b);
+        assertEquals(0, b.stats().bulkReads());
+    }
+
     @Test
     void whatAShardsFormerLeaderWroteToTheSharedMapGoes() {
         connected();
@@ -170,7 +207,12 @@ class CatchingUpTest extends ThreeNodes {
         Set<SharedPages.PageKey> pages = new HashSet<>();
         StringHash hash = StringHash.keyedBy("secret");
         for (Change.Add each : node.announcers.get(source).table().wants(Range.ALL)) {
-            pages.add(new SharedPages.PageKey(source, Pages.numberOf(hash.of(each.string()))));
+            pages.add(
+                    new SharedPages.PageKey(
+                            source,
+                            PageLayout.SMALL.numberOf(
+                                    PageLayout.slotOf(hash.of(each.string()))
+                                            / PageLayout.SMALL.slotsPerPage())));
         }
         return pages;
     }

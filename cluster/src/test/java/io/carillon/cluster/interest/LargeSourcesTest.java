@@ -91,7 +91,8 @@ class LargeSourcesTest extends ThreeNodes {
     }
 
     @Test
-    void byDefaultOnlyVeryLargeSourcesUseTheSharedMap() {
+    void belowLevel3OnlyVeryLargeSourcesAreWrittenToTheSharedMap() {
+        network.pages.finalized = false;
         InterestSettings defaults = InterestSettings.of("secret");
         SimNode d = network.add("d", defaults);
         many(d, d.owner, STRINGS);
@@ -99,9 +100,9 @@ class LargeSourcesTest extends ThreeNodes {
         network.run(1_000);
         assertAgree(a, SHARD, d);
         assertAgree(d, d.owner, a);
-        assertEquals(0, d.stats().bulkReads());
+
         assertEquals(0, network.pages.parts.get(d.id).size());
-        many(d, d.owner, defaults.sharedStringsMin());
+        many(d, d.owner, 65_536);
         network.run(2_000);
         assertEquals(SharedPages.PAGES, network.pages.parts.get(d.id).size());
     }

@@ -23,6 +23,9 @@ final class SimPages {
     /** Pages that were to be removed and were not there. */
     int removedInVain;
 
+    boolean finalized = true;
+    boolean joining = true;
+
     SimPages(SimNetwork network) {
         this.network = network;
     }
@@ -36,6 +39,16 @@ final class SimPages {
     SharedPages of(NodeId node) {
         parts.put(node, new HashMap<>());
         return new SharedPages() {
+            @Override
+            public boolean takesSmallSources() {
+                return finalized;
+            }
+
+            @Override
+            public boolean isJoining() {
+                return joining;
+            }
+
             @Override
             public CompletionStage<Void> write(List<Page> pages) {
                 return later(() -> written(node, pages));

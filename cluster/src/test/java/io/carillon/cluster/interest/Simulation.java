@@ -28,7 +28,7 @@ final class Simulation {
 
     /** No barrier ends by time, so that each that completes has to be true. */
     private static final InterestSettings SETTINGS =
-            new InterestSettings("secret", 50, 1_000, 100_000_000, 40, 2_000, 0);
+            new InterestSettings("secret", 50, 1_000, 100_000_000, 40, 2_000);
 
     /** The attributes of a wanted string, -1 for none, and the number of the change to that. */
     private record Wanted(int attribute, long since) {}

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 abstract class ThreeNodes {
     static final InterestSource SHARD = SimNode.shard(3);
     static final InterestSettings SETTINGS =
-            new InterestSettings("secret", 100, 2_000, 1_000, 5_000, 1 << 20, 0);
+            new InterestSettings("secret", 100, 2_000, 1_000, 5_000, 1 << 20);
 
     final SimNetwork network = new SimNetwork(1);
     final SimNode a = network.add("a", SETTINGS);

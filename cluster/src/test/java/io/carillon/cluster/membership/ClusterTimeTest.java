@@ -78,6 +78,13 @@ final class ClusterTimeTest {
     }
 
     @Test
+    void nodesOfAnotherHazelcastClusterCount() {
+        time.observed(node(2), NOW);
+        time.observed(node(3), NOW - 20);
+        assertEquals(NOW, clock.millis());
+    }
+
+    @Test
     void whoIsGoneDoesNotCount() {
         tells(2, HOUR);
         tells(3, HOUR);

@@ -16,6 +16,11 @@ import java.io.StreamCorruptedException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +38,7 @@ class JoinInterceptorTest {
         try (Line line = new Line()) {
             CompletableFuture<Void> accepting = accept(greeting("one", 1), line.accepted);
             line.dialled.setSoTimeout(7);
-            new JoinInterceptor(greeting("one", 2)).onConnect(line.dialled);
+            interceptor(greeting("one", 2)).onConnect(line.dialled);
             accepting.join();
             assertEquals(7, line.dialled.getSoTimeout());
             line.dialled.getOutputStream().write('H');
@@ -45,8 +50,7 @@ class JoinInterceptorTest {
     void ofTwoClustersNeitherLetsTheOtherIn() throws Exception {
         try (Line line = new Line()) {
             CompletableFuture<Void> accepting = accept(greeting("one", 1), line.accepted);
-            Executable dialling =
-                    () -> new JoinInterceptor(greeting("two", 2)).onConnect(line.dialled);
+            Executable dialling = () -> interceptor(greeting("two", 2)).onConnect(line.dialled);
             String seen = assertThrows(IOException.class, dialling).getMessage();
             assertEquals("it belongs to the cluster 'one'", seen);
             Throwable refused =
@@ -56,11 +60,52 @@ class JoinInterceptorTest {
     }
 
     @Test
+    void anotherHazelcastVersionIsKeptApartAndItsLinkAddressIsReported() throws Exception {
+        HostPort peer = Cards.card(2).peer();
+        Map<NodeId, HostPort> found = new HashMap<>();
+        JoinInterceptor interceptor =
+                new JoinInterceptor(
+                        greeting("one", 1), new MemberTls(Optional.empty()), found::put);
+        try (Line line = new Line()) {
+            new Greeting(
+                            "one",
+                            new NodeId("new"),
+                            new HostPort("127.0.0.1", 5_702),
+                            new Greeting.Details(false, "5.8", peer))
+                    .write(line.dialled.getOutputStream());
+            assertThrows(IOException.class, () -> interceptor.onAccept(line.accepted));
+            assertEquals(Map.of(new NodeId("new"), peer), found);
+        }
+    }
+
+    @Test
+    void aStalledHandshakeIsClosedAndAFinishedOneIsNot() throws Exception {
+        try (Line finished = new Line();
+                Line stalled = new Line()) {
+            PendingHandshakes pending = new PendingHandshakes(500);
+            pending.begin(finished.accepted).run();
+            pending.begin(stalled.accepted);
+            assertEquals(-1, stalled.dialled.getInputStream().read());
+            assertFalse(finished.accepted.isClosed());
+        }
+    }
+
+    @Test
+    void oneHandshakeTooManyClosesTheOldest() {
+        PendingHandshakes pending = new PendingHandshakes(20_000);
+        List<Socket> sockets = new ArrayList<>();
+        for (int i = 0; i <= PendingHandshakes.COUNT_MAX; i++) {
+            sockets.add(new Socket());
+            pending.begin(sockets.getLast());
+        }
+        assertEquals(sockets.subList(0, 1), sockets.stream().filter(Socket::isClosed).toList());
+    }
+
+    @Test
     void whatIsNoNodeIsRefused() throws Exception {
         try (Line line = new Line()) {
             line.dialled.getOutputStream().write(NO_GREETING);
-            Executable accepting =
-                    () -> new JoinInterceptor(greeting("one", 1)).onAccept(line.accepted);
+            Executable accepting = () -> interceptor(greeting("one", 1)).onAccept(line.accepted);
             assertThrows(StreamCorruptedException.class, accepting);
         }
     }
@@ -69,8 +114,7 @@ class JoinInterceptorTest {
     void aProbeOfThePortIsNothingToSpeakOf() throws Exception {
         try (Line line = new Line()) {
             line.dialled.shutdownOutput();
-            Executable accepting =
-                    () -> new JoinInterceptor(greeting("one", 1)).onAccept(line.accepted);
+            Executable accepting = () -> interceptor(greeting("one", 1)).onAccept(line.accepted);
             assertThrows(EOFException.class, accepting);
         }
     }
@@ -117,14 +161,21 @@ class JoinInterceptorTest {
 
     private static Greeting greeting(String cluster, int number) {
         return new Greeting(
-                cluster, new NodeId("node-" + number), new HostPort("127.0.0.1", 5_700 + number));
+                cluster,
+                new NodeId("node-" + number),
+                new HostPort("127.0.0.1", 5_700 + number),
+                new Greeting.Details(false, "5.7", Cards.card(number).peer()));
+    }
+
+    private static JoinInterceptor interceptor(Greeting own) {
+        return new JoinInterceptor(own, new MemberTls(Optional.empty()), (_, _) -> {});
     }
 
     private static CompletableFuture<Void> accept(Greeting own, Socket socket) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        new JoinInterceptor(own).onAccept(socket);
+                        interceptor(own).onAccept(socket);
                     } catch (IOException e) {
                         throw new IllegalStateException(e);
                     }
@@ -132,7 +183,7 @@ class JoinInterceptorTest {
                 Thread::startVirtualThread);
     }
 
-    private static final class Line implements AutoCloseable {
+    static final class Line implements AutoCloseable {
         final Socket dialled;
         final Socket accepted;
 

@@ -23,7 +23,12 @@ class MemberFuzzTest {
 
     static Stream<Arguments> greetings() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new Greeting("c", new NodeId("n1"), new HostPort("::1", 5701)).write(out);
+        new Greeting(
+                        "c",
+                        new NodeId("n1"),
+                        new HostPort("::1", 5701),
+                        new Greeting.Details(true, "5.7", new HostPort("::1", 7701)))
+                .write(out);
         return Stream.of(Arguments.of((Object) out.toByteArray()));
     }
 
@@ -43,6 +48,29 @@ class MemberFuzzTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         greeting.write(out);
         assertEquals(greeting, Greeting.read(new ByteArrayInputStream(out.toByteArray())));
+    }
+
+    static Stream<Arguments> reports() {
+        MemberCard card = Cards.card(1);
+        Map<NodeId, HostPort> nodes = Map.of(card.node(), card.peer());
+        return Stream.of(
+                Arguments.of((Object) new MemberReport("c", card, 1, nodes, nodes).encode()));
+    }
+
+    @MethodSource("reports")
+    @FuzzTest
+    void anyReport(byte[] data) throws IOException {
+        Cost.check(data.length, () -> readReport(data));
+    }
+
+    private static void readReport(byte[] data) throws IOException {
+        MemberReport report;
+        try {
+            report = MemberReport.decode(data);
+        } catch (IOException e) {
+            return;
+        }
+        assertEquals(report, MemberReport.decode(report.encode()));
     }
 
     /** An input has a line NAME=VALUE for each attribute. */

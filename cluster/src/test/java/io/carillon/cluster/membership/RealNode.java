@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.ThreadLoop;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -40,10 +42,18 @@ final class RealNode implements MembersListener, AutoCloseable {
     }
 
     static RealNode start(MemberSettings settings, SharedMapSettings bounds) throws JoinFailed {
+        return start(settings, bounds, Optional.empty());
+    }
+
+    static RealNode start(MemberSettings settings, SharedMapSettings bounds, Optional<PeerTls> tls)
+            throws JoinFailed {
         ThreadLoop loop = ThreadLoop.start("cluster-" + settings.card().node());
         try {
             return new RealNode(
-                    loop, ClusterMember.start(settings, loop, InstantSource.system()), bounds);
+                    loop,
+                    ClusterMember.start(
+                            settings, loop, InstantSource.system(), tls, new CompletableFuture<>()),
+                    bounds);
         } catch (JoinFailed e) {
             loop.close();
             throw e;

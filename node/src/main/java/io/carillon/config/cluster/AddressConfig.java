@@ -30,7 +30,7 @@ public record AddressConfig(
                     "cluster.bind",
                     Types.BIND,
                     "127.0.0.1:5701",
-                    "HOST:PORT for discovery and membership. Unencrypted, so use a private network");
+                    "HOST:PORT for discovery and membership. Unencrypted without cluster.tls");
 
     static final Key<BindAddress> PUBLIC_ADDRESS =
             KEYS.optional(

@@ -12,6 +12,7 @@ import io.carillon.config.schema.Values;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -165,7 +166,10 @@ public final class ClusterKeys {
 
     /** What is allowed and probably not meant: one sentence each. */
     public static List<String> warnings(
-            int size, AddressConfig addresses, DiscoveryConfig discovery, boolean hasTls) {
+            int size,
+            AddressConfig addresses,
+            DiscoveryConfig discovery,
+            Optional<PeerTlsConfig> tls) {
         List<String> warnings = new ArrayList<>();
         if (size > 1 && discovery.equals(new DiscoveryConfig.Seeds(List.of()))) {
             warnings.add(
@@ -176,7 +180,12 @@ public final class ClusterKeys {
             unreachable("cluster.bind", addresses.member(), warnings);
             unreachable("cluster.peerBind", addresses.peer(), warnings);
         }
-        if (!hasTls && !addresses.peerBind().isLoopback()) {
+        if (tls.filter(PeerTlsConfig::allowPlaintext).isPresent()) {
+            warnings.add(
+                    "cluster.tls.allowPlaintext is true: the cluster ports accept unauthenticated nodes. Remove it"
+                            + " once all nodes have cluster.tls");
+        }
+        if (tls.isEmpty() && !addresses.peerBind().isLoopback()) {
             warnings.add(
                     "cluster.tls is not set: anyone who can reach cluster.peerBind "
                             + addresses.peerBind()

@@ -17,7 +17,11 @@ import java.util.Optional;
  * @param authority that signs the certificates of nodes and nothing else
  */
 public record PeerTlsConfig(
-        Path certificate, Path privateKey, KeyPassword privateKeyPassword, Path authority) {
+        Path certificate,
+        Path privateKey,
+        KeyPassword privateKeyPassword,
+        Path authority,
+        boolean allowPlaintext) {
     private static final String PREFIX = "cluster.tls.";
 
     public static final KeyGroup KEYS = new KeyGroup();
@@ -27,7 +31,7 @@ public record PeerTlsConfig(
                     PREFIX + "certificate",
                     Types.PATH,
                     "node.pem",
-                    "This node's certificate chain (PEM) for mutual TLS (mTLS) on cluster.peerBind");
+                    "This node's certificate chain (PEM) for mutual TLS (mTLS) between nodes");
 
     static final Key<Path> PRIVATE_KEY =
             KEYS.optional(
@@ -46,6 +50,13 @@ public record PeerTlsConfig(
                     "Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias:"
                             + " cluster.tls.ca");
 
+    static final Key<Boolean> ALLOW_PLAINTEXT =
+            KEYS.of(
+                    PREFIX + "allowPlaintext",
+                    Types.BOOLEAN,
+                    "false",
+                    "Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts");
+
     /** Those that belong together. */
     static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);
 
@@ -60,7 +71,8 @@ public record PeerTlsConfig(
                         values.get(PRIVATE_KEY),
                         new KeyPassword(
                                 values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
-                        values.get(AUTHORITY)));
+                        values.get(AUTHORITY),
+                        values.get(ALLOW_PLAINTEXT)));
     }
 
     static void check(Values values, Problems problems) {

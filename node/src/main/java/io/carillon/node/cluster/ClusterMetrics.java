@@ -93,6 +93,7 @@ public final class ClusterMetrics {
                 .read(Metric.ROUTES_INCOMPLETE, ofRoutes(InterestStats::incompleteOwners))
                 .read(Metric.ROUTE_CHANGES_TOLD, ofRoutes(InterestStats::changesAnnounced))
                 .read(Metric.ROUTE_CHANGES_HEARD, ofRoutes(InterestStats::changesApplied))
+                .read(Metric.ROUTES_LOADED, ofRoutes(InterestStats::stringsLoaded))
                 .read(Metric.ROUTE_REPAIRS, ofRoutes(InterestStats::repairs))
                 .read(Metric.ROUTE_TIMEOUTS, ofRoutes(InterestStats::barrierTimeouts));
     }

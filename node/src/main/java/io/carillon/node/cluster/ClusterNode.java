@@ -40,6 +40,7 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
@@ -98,7 +99,8 @@ public final class ClusterNode implements Deployment {
     private final GuardedClock time;
     private final Optional<StatefulSetScaling> statefulSet;
     private final Consumer<@Nullable String> readiness;
-    private @Nullable ClusterMember member;
+    private final FeatureLevel features;
+    private volatile @Nullable ClusterMember member;
     private @Nullable SharedBans bans;
 
     private ClusterNode(
@@ -108,6 +110,7 @@ public final class ClusterNode implements Deployment {
             GrpcLinks links,
             ClusterCore core,
             GuardedClock time,
+            FeatureLevel features,
             Consumer<@Nullable String> readiness) {
         this.setup = setup;
         this.store = store;
@@ -115,6 +118,7 @@ public final class ClusterNode implements Deployment {
         this.links = links;
         this.core = core;
         this.time = time;
+        this.features = features;
         this.readiness = readiness;
         OperatorRequests files = new RequestReader(setup.requests());
         this.statefulSet =
@@ -181,7 +185,8 @@ public final class ClusterNode implements Deployment {
                                     metadata),
                             eventLoops);
 
-            return new ClusterNode(setup, store, log, links, core, time, readiness);
+            return new ClusterNode(
+                    setup, store, log, links, core, time, metadata.features(), readiness);
         } catch (LinkException e) {
             log.close();
             throw new StartException(String.valueOf(e.getMessage()));
@@ -225,6 +230,9 @@ public final class ClusterNode implements Deployment {
     @Override
     public void count(BrokerMetrics.Builder metrics) {
         core.figures().count(metrics);
+        metrics.read(
+                Metric.CLUSTER_NODES_LINKED,
+                () -> Optional.ofNullable(member).map(ClusterMember::linkedCount).orElse(0));
         metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> quorums().lost().size());
     }
 
@@ -335,13 +343,16 @@ public final class ClusterNode implements Deployment {
                 new StoredBootstrapRecord(store, ClusterCore.SPACE).held(),
                 setup.core().placement().voter(),
                 log);
+        CompletableFuture<Void> finalized = features.reached(FeatureLevel.V3);
         ClusterMember joining;
         try {
             joining =
                     ClusterMember.start(
                             setup.member(links.address().getPort()),
                             links.loop(),
-                            InstantSource.system());
+                            InstantSource.system(),
+                            links.tls(),
+                            finalized);
         } catch (JoinFailed e) {
             throw new StartException(String.valueOf(e.getMessage()));
         }
@@ -355,6 +366,8 @@ public final class ClusterNode implements Deployment {
                         core.joined()::isDone);
         SharedMap clocks = joining.map("clocks", shared, shared, SharedMapSettings.DEFAULT);
         links.loop().offer(() -> shared.shareThrough(clocks, links.loop()));
+        links.loop().offer(() -> joining.members().listen(shared));
+        joining.linkThrough(links.calls(), shared::observed);
         LookupMap pages = joining.lookupMap("wants", core::rewritePages);
         SharedMap said =
                 joining.map("leaders", core.ownPart(), core.follower(), SharedMapSettings.DEFAULT);
@@ -369,7 +382,8 @@ public final class ClusterNode implements Deployment {
                             new ClusterServices(
                                     joining.members(),
                                     HostResolver.SYSTEM,
-                                    new LookupPages(pages),
+                                    new LookupPages(
+                                            pages, finalized::isDone, core.joined()::isDone),
                                     said::put,
                                     readiness,
                                     parting,

@@ -91,7 +91,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                                         tls.certificate(),
                                         tls.privateKey(),
                                         tls.authority(),
-                                        new LinkFiles(tls.privateKeyPassword())));
+                                        new LinkFiles(tls.privateKeyPassword()),
+                                        tls.allowPlaintext()));
     }
 
     /**

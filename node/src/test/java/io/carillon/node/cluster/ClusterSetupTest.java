@@ -139,9 +139,16 @@ final class ClusterSetupTest {
                                 "cluster.bind=127.1.2.3:" + FreePorts.next())
                         .member(7_777);
         ThreadLoop loop = ThreadLoop.start("cluster");
-        ClusterMember member = ClusterMember.start(settings, loop, InstantSource.system());
+        ClusterMember member =
+                ClusterMember.start(
+                        settings,
+                        loop,
+                        InstantSource.system(),
+                        Optional.empty(),
+                        new CompletableFuture<>());
         try {
-            LookupPages pages = new LookupPages(member.lookupMap("pages", () -> {}));
+            LookupPages pages =
+                    new LookupPages(member.lookupMap("pages", () -> {}), () -> true, () -> false);
             NodeId self = member.members().self();
             PageKey one = new PageKey(new InterestSource.OfNode(self), 1);
             PageKey two = new PageKey(new InterestSource.OfNode(self), 2);

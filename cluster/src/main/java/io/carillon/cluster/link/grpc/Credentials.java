@@ -1,13 +1,18 @@
 package io.carillon.cluster.link.grpc;
 
+import io.carillon.cluster.tls.PeerTls;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
@@ -16,12 +21,16 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** The TLS credentials of both ends of a connection: not at all, or by certificates from files. */
 final class Credentials {
     private final Optional<LinkTls> tls;
     private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
     private final AdvancedTlsX509TrustManager trust;
+    private volatile @Nullable PeerTls peerTls;
+    private volatile @Nullable SslContext optionalServer;
 
     /**
      * Reads the files.
@@ -34,8 +43,27 @@ final class Credentials {
         reload();
     }
 
+    Optional<PeerTls> peerTls() {
+        return Optional.ofNullable(peerTls);
+    }
+
+    /** True if peers with and without TLS are accepted. */
+    boolean isOptional() {
+        return tls.filter(LinkTls::allowsPlaintext).isPresent();
+    }
+
+    /** The context for {@link OptionalTls}, if TLS is optional. */
+    Optional<SslContext> optionalServer() {
+        return Optional.ofNullable(optionalServer);
+    }
+
+    /** A resumed session skips the trust manager, although its CA may have been removed. */
+    boolean rejects(@Nullable SSLSession session) {
+        return session != null && peerTls().filter(each -> each.trusts(session)).isEmpty();
+    }
+
     ServerCredentials server() {
-        return tls.isEmpty()
+        return tls.isEmpty() || isOptional()
                 ? InsecureServerCredentials.create()
                 : TlsServerCredentials.newBuilder()
                         .keyManager(keys)
@@ -76,6 +104,19 @@ final class Credentials {
                             .toArray(X509Certificate[]::new);
             trust.updateTrustCredentials(authorities);
             keys.updateIdentityCredentials(chain, own.getPrivateKey());
+            if (isOptional()) {
+                optionalServer =
+                        GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
+                                .trustManager(trust)
+                                .clientAuth(ClientAuth.REQUIRE)
+                                .build();
+            }
+            PeerTls shared = peerTls;
+            if (shared == null) {
+                peerTls = new PeerTls(keys, List.of(authorities), isOptional());
+            } else {
+                shared.trust(List.of(authorities));
+            }
             return new LinkTls.Loaded(List.of(chain), List.of(authorities));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new LinkException("links between nodes cannot use TLS: " + e.getMessage(), e);

@@ -8,6 +8,7 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a stream that opened it, on a channel of its own. */
@@ -36,7 +37,7 @@ final class DialledStream implements PeerConnection {
                         CallOptions.DEFAULT.withOnReadyThreshold(UNWRITTEN_BYTES));
     }
 
-    void open() {
+    void open(Consumer<Status> whenClosed) {
         call.start(
                 new ClientCall.Listener<Frame>() {
                     @Override
@@ -51,6 +52,7 @@ final class DialledStream implements PeerConnection {
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
+                        whenClosed.accept(status);
                         end.ended(StreamEnd.reason(status));
                         channel.shutdownNow();
                     }

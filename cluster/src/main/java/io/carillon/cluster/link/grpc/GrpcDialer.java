@@ -4,7 +4,6 @@ import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.Loop;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,34 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class GrpcDialer implements PeerConnection.Dialer {
     private final IoLoop io;
     private final Loop loop;
-    private final Credentials credentials;
+    private final Channels channels;
     private final LinkSettings settings;
 
-    GrpcDialer(IoLoop io, Loop loop, Credentials credentials, LinkSettings settings) {
+    GrpcDialer(IoLoop io, Loop loop, Channels channels, LinkSettings settings) {
         this.io = io;
         this.loop = loop;
-        this.credentials = credentials;
+        this.channels = channels;
         this.settings = settings;
     }
 
     @Override
     public PeerConnection dial(InetSocketAddress address, PeerConnection.Listener listener) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress(address, credentials.channel())
-                        .overrideAuthority(LinkMethod.SERVICE)
-                        .eventLoopGroup(io.group())
-                        .channelType(io.channel())
-                        .directExecutor()
-                        .disableRetry()
-                        .proxyDetector(_ -> null)
-                        .flowControlWindow(GrpcLinks.FLOW_CONTROL_BYTES)
-                        .maxInboundMessageSize(settings.frameBytesMax())
-                        .withOption(
-                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                (int) settings.silenceMillisMax())
-                        .build();
+        ManagedChannel channel = channels.open(address);
         DialledStream connection = new DialledStream(loop, channel, address.toString(), listener);
-        connection.open();
+        connection.open(status -> channels.closed(address, status));
         return connection;
     }
 

@@ -6,10 +6,16 @@ import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.inbound.PeerHandler;
 import io.carillon.cluster.link.peer.PeerListener;
+import io.carillon.cluster.membership.PeerCalls;
+import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.Loop;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ServerChannel;
@@ -37,6 +43,7 @@ public final class GrpcLinks implements AutoCloseable {
     private final Loop loop;
     private final Credentials credentials;
     private final PeerLinks links;
+    private final GrpcCalls calls;
     private final Server server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -53,21 +60,25 @@ public final class GrpcLinks implements AutoCloseable {
         this.io = io;
         this.credentials = credentials;
         this.loop = new NettyLoop(io.loop(), "link-0");
+        Channels channels = new Channels(io, credentials, settings);
+        this.calls = new GrpcCalls(channels);
         this.links =
                 new PeerLinks(
                         loop,
-                        new GrpcDialer(io, loop, credentials, settings),
+                        new GrpcDialer(io, loop, channels, settings),
                         self,
                         settings,
                         handler,
                         listener,
                         new SplittableRandom());
         ServerChannel socket = io.newServerChannel();
-        socket.pipeline().addLast(entrance);
+        socket.pipeline().addLast(entrance, channels.acceptor());
         ServerCallHandler<Frame, Frame> streams =
                 (call, _) ->
                         AcceptedStream.take(
                                 call, loop, links, socket.pipeline()::fireUserEventTriggered);
+        ServerCallHandler<Frame, Frame> requests =
+                (call, _) -> calls.accept(call, socket.pipeline()::fireUserEventTriggered);
         this.server =
                 NettyServerBuilder.forAddress(bind, credentials.server())
                         .bossEventLoopGroup(io.group())
@@ -83,7 +94,8 @@ public final class GrpcLinks implements AutoCloseable {
                         .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                         .addService(
                                 ServerServiceDefinition.builder(LinkMethod.SERVICE)
-                                        .addMethod(LinkMethod.STREAM, streams)
+                                        .addMethod(LinkMethod.STREAM, ifTrusted(streams))
+                                        .addMethod(LinkMethod.CALL, ifTrusted(requests))
                                         .build())
                         .build()
                         .start();
@@ -125,6 +137,28 @@ public final class GrpcLinks implements AutoCloseable {
         }
     }
 
+    private ServerCallHandler<Frame, Frame> ifTrusted(ServerCallHandler<Frame, Frame> handler) {
+        return (call, headers) -> {
+            if (credentials.rejects(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))) {
+                call.close(
+                        Status.UNAUTHENTICATED.withDescription(
+                                "TLS failure: the certificate is no longer trusted"),
+                        new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
+            return handler.startCall(call, headers);
+        };
+    }
+
+    public PeerCalls calls() {
+        return calls;
+    }
+
+    /** The links' certificates, which follow each reload; empty without TLS. */
+    public Optional<PeerTls> tls() {
+        return credentials.peerTls();
+    }
+
     public PeerLinks links() {
         return links;
     }
@@ -140,7 +174,8 @@ public final class GrpcLinks implements AutoCloseable {
     }
 
     /**
-     * Reloads the certificates for new connections. Blocks: any thread but the links' own.
+     * Reloads the certificates for new connections, and closes those of a removed CA. Blocks: any
+     * thread but the links' own.
      *
      * @throws LinkException if a file is invalid; the previous certificates stay in use
      */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The one method of the service between nodes: frames both ways. */
+/** The methods of the service between nodes: a stream of frames, and a single call. */
 final class LinkMethod {
     static final String SERVICE = "carillon.PeerLink";
 
@@ -16,6 +16,12 @@ final class LinkMethod {
                     .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Stream"))
                     .setRequestMarshaller(new Frames())
                     .setResponseMarshaller(new Frames())
+                    .build();
+
+    static final MethodDescriptor<Frame, Frame> CALL =
+            STREAM.toBuilder()
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Call"))
                     .build();
 
     private LinkMethod() {}

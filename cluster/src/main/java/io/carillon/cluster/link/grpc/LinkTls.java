@@ -15,8 +15,10 @@ import java.util.List;
  * @param privateKey of that certificate
  * @param authority whose certificates are accepted
  * @param reader reads them
+ * @param allowsPlaintext whether nodes without TLS are accepted too
  */
-public record LinkTls(Path certificate, Path privateKey, Path authority, Reader reader) {
+public record LinkTls(
+        Path certificate, Path privateKey, Path authority, Reader reader, boolean allowsPlaintext) {
 
     /** Knows the forms that such files have. Blocks, and fails with the file's name and a cause. */
     public interface Reader {

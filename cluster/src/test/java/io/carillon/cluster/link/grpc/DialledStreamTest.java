@@ -93,7 +93,7 @@ class DialledStreamTest {
         }
 
         void dial() {
-            stream.open();
+            stream.open(_ -> {});
             stream.request();
         }
 

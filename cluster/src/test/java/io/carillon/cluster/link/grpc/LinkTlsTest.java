@@ -110,6 +110,55 @@ class LinkTlsTest {
     }
 
     @Test
+    void removingACaClosesItsLinksInBothDirectionsAndNoOthers() throws Exception {
+        X509Bundle removed = authority();
+        Files.writeString(
+                folder.resolve("ca.pem"),
+                authority.getCertificatePEM() + removed.getCertificatePEM());
+        try (GrpcNode a = node("a", files("a", authority));
+                GrpcNode b = node("b", files("b", removed));
+                GrpcNode c = node("c", files("c", authority))) {
+            link(a, b);
+            link(a, c);
+            Files.writeString(folder.resolve("ca.pem"), authority.getCertificatePEM());
+            a.grpc.reloadCertificates();
+            a.expect("down b");
+            b.expect("down a");
+            files("b", authority);
+            b.grpc.reloadCertificates();
+            a.expect("up b 1");
+            b.expect("up a 1");
+            assertTrue(c.events.isEmpty(), c.events::toString);
+        }
+    }
+
+    @Test
+    void aNodeThatAllowsPlaintextLinksToNodesWithAndWithoutTls() throws Exception {
+        LinkTls files = files("a", authority);
+        try (GrpcNode a =
+                        node(
+                                "a",
+                                new LinkTls(
+                                        files.certificate(),
+                                        files.privateKey(),
+                                        files.authority(),
+                                        files.reader(),
+                                        true));
+                GrpcNode b = GrpcNode.start("b");
+                GrpcNode c = node("c", files("c", authority))) {
+            link(a, b);
+            link(a, c);
+        }
+    }
+
+    private static void link(GrpcNode one, GrpcNode other) throws InterruptedException {
+        one.to(other);
+        other.to(one);
+        one.expect("up " + other.name + " 1");
+        other.expect("up " + one.name + " 1");
+    }
+
+    @Test
     void aFileThatIsNoGoodIsNamed() throws Exception {
         LinkTls files = files("a", authority);
         LinkTls missing =
@@ -117,7 +166,8 @@ class LinkTlsTest {
                         folder.resolve("none.pem"),
                         files.privateKey(),
                         files.authority(),
-                        new PlainFiles());
+                        new PlainFiles(),
+                        false);
         LinkException e = assertThrows(LinkException.class, () -> node("a", missing));
         assertTrue(e.getMessage().contains("none.pem"), e.getMessage());
         Files.writeString(folder.resolve("ca.pem"), "nonsense");
@@ -144,6 +194,6 @@ class LinkTlsTest {
         Path key = folder.resolve(name + ".key");
         Files.writeString(certificate, bundle.getCertificatePathPEM());
         Files.writeString(key, bundle.getPrivateKeyPEM());
-        return new LinkTls(certificate, key, folder.resolve("ca.pem"), new PlainFiles());
+        return new LinkTls(certificate, key, folder.resolve("ca.pem"), new PlainFiles(), false);
     }
 }

@@ -1,0 +1,88 @@
+package io.carillon.clusterit;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.carillon.testing.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A TCP proxy in front of a node's port. It records all traffic, and can block it. */
+final class CapturingProxy implements AutoCloseable {
+    private static final InetAddress HOST = InetAddress.getLoopbackAddress();
+
+    private final int targetPort = FreePorts.next();
+    private final ServerSocket server;
+    private final List<ByteArrayOutputStream> streams = new CopyOnWriteArrayList<>();
+    private volatile boolean blocked;
+
+    CapturingProxy() throws IOException {
+        server = new ServerSocket(FreePorts.next(), 0, HOST);
+        Thread.startVirtualThread(this::accept);
+    }
+
+    String address() {
+        return HOST.getHostAddress() + ":" + server.getLocalPort();
+    }
+
+    /** Where the node has to listen. */
+    String target() {
+        return HOST.getHostAddress() + ":" + targetPort;
+    }
+
+    boolean hasSeen(String text) {
+        return streams.stream().anyMatch(stream -> stream.toString(ISO_8859_1).contains(text));
+    }
+
+    /** While blocked, connections break as soon as they carry data. */
+    void block(boolean block) {
+        blocked = block;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = server.accept();
+                Thread.startVirtualThread(() -> serve(client));
+            }
+        } catch (IOException _) {
+            // The proxy is closed.
+        }
+    }
+
+    private void serve(Socket client) {
+        try (client;
+                Socket node = new Socket(HOST, targetPort)) {
+            Thread.startVirtualThread(() -> copy(node, client));
+            copy(client, node);
+        } catch (IOException _) {
+            // The node is down.
+        }
+    }
+
+    private void copy(Socket from, Socket to) {
+        ByteArrayOutputStream captured = new ByteArrayOutputStream();
+        streams.add(captured);
+        byte[] buffer = new byte[16 << 10];
+        try (from;
+                to) {
+            to.setTcpNoDelay(true);
+            int read;
+            while ((read = from.getInputStream().read(buffer)) >= 0 && !blocked) {
+                captured.write(buffer, 0, read);
+                to.getOutputStream().write(buffer, 0, read);
+            }
+        } catch (IOException _) {
+            // One side has closed.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}
