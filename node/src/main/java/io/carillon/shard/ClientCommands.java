@@ -155,7 +155,9 @@ final class ClientCommands {
             switch (packet) {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
                 case Publish _, Pubrel _ -> exactlyOnce.receive(client, session, packet, effects);
-                default -> session.acknowledge(packet, effects);
+                // A crash before its commit only repeats a QoS 1 message.
+case Puback _ -> shard.journal().defer(() -> session.acknowledge(packet, effects));
+default -> session.acknowledge(packet, effects);
             }
         }
         effects.flush();

@@ -112,6 +112,7 @@ final class DefaultsTest {
             mqtt.publishRate.bytes 0
             mqtt.publishRate.messages 0
             mqtt.publishTimeout 30000
+            mqtt.batchInterval 20
             mqtt.queue.maxBytes 67108864
             mqtt.queue.maxMessages 100000
             mqtt.queue.policy REJECT_NEW

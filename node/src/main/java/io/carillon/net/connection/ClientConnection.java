@@ -158,7 +158,7 @@ public final class ClientConnection implements Watcher.Party {
     }
 
     /** The time since the last PINGREQ, or since the connection was opened. */
-    long nanosSincePing() {
+    public long nanosSincePing() {
         return nowNanos() - pingedNanos;
     }
 

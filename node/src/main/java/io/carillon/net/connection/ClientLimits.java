@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param outboundBytesMax what may wait in the channel to a client until it counts as congested
  * @param connectTimeoutMillis from the connection to the CONNACK
  * @param publishTimeoutMillis how long a message may take to be stored
+ * @param batchIntervalMillis how long a sparse publisher's message may wait for others; 0 for never
  * @param slowReaderTimeoutMillis how long a client may be congested without a break
  * @param publishRate beyond which a client is read from more slowly
  * @param responseInformation told to 5.0 clients that ask, or null for none
@@ -41,7 +42,7 @@ public record ClientLimits(
         QueueLimits queue,
         int outboundBytesMax,
         long connectTimeoutMillis,
-        long publishTimeoutMillis,
+        long publishTimeoutMillis, long batchIntervalMillis,
         long slowReaderTimeoutMillis,
         PublishRate publishRate,
         @Nullable String responseInformation) {
@@ -67,7 +68,7 @@ public record ClientLimits(
                     new QueueLimits(1_000, 16 << 20, false, 100),
                     1 << 20,
                     10_000,
-                    30_000,
+                    30_000, 0,
                     30_000,
                     PublishRate.UNLIMITED,
                     null);

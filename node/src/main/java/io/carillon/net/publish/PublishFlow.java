@@ -55,7 +55,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final SessionLink session;
     private final ReceiveQuota quota;
     private final PublishRoutes routes;
-    private final AckQueue acks;
+    private final AckQueue acks; private final SparsePublisher sparse;
     private final PublishPacer.Publisher pacing;
     private final Admission admission;
     private final PublishEntry entry;
@@ -89,7 +89,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     case IN_PROCESS -> PublishEntry.BRIDGE;
                 };
 
-        this.routes = new PublishRoutes(broker.access());
+        this.sparse = new SparsePublisher(connection, broker); this.routes = new PublishRoutes(broker.access());
         this.acks =
                 new AckQueue(
                         connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
@@ -120,15 +120,14 @@ public final class PublishFlow implements AckQueue.Sink {
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
         switch (packet.qos()) {
             case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
-            case AT_LEAST_ONCE -> {
-                quota.take();
-                route(packet, route);
-            }
-            case EXACTLY_ONCE -> exactlyOnce(packet, route);
+            case AT_LEAST_ONCE -> atLeastOnce(packet, route); case EXACTLY_ONCE -> exactlyOnce(packet, route);
         }
     }
 
-    private void deny(Publish packet, Denial denial) {
+    /** Call before any further packet of the client is handled. */
+public void releaseHeld() { sparse.release(); }
+
+private void deny(Publish packet, Denial denial) {
         switch (denial.check()) {
             case ACL, RESERVED_TOPIC, BRIDGE_STATE -> refuse(packet);
             case DELAY -> rejectDelay(packet, denial.cause());
@@ -139,7 +138,9 @@ public final class PublishFlow implements AckQueue.Sink {
         }
     }
 
-    private void exactlyOnce(Publish packet, PublishRoute route) {
+    private void atLeastOnce(Publish packet, PublishRoute route) { quota.take(); Match match = match(route); if (sparse.publishes(match)) { sparse.hold(() -> route(packet, route, match(route))); } else { route(packet, route, match); } }
+
+private void exactlyOnce(Publish packet, PublishRoute route) {
         switch (session) {
             case DurableLink durable -> {
                 quota.take();
@@ -150,7 +151,7 @@ public final class PublishFlow implements AckQueue.Sink {
             case TransientLink transientLink -> {
                 if (transientLink.receive(packet.packetId())) {
                     quota.take();
-                    route(packet, route);
+                    route(packet, route, match(route));
                 } else {
                     repeated(packet.packetId());
                 }
@@ -165,20 +166,21 @@ public final class PublishFlow implements AckQueue.Sink {
         }
     }
 
-    private void route(Publish packet, PublishRoute route) {
+    /** True if the outcome comes later. */
+private boolean route(Publish packet, PublishRoute route, Match match) {
         if (isBridge == null) {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
 
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
-        PublishOutcome outcome = broker.router().publish(publication(packet), match(route), ack);
+        PublishOutcome outcome = broker.router().publish(publication(packet), match, ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
             countFanOut(packet, route);
             pace(packet);
             acks.await(ack);
-        }
+        } return outcome == null;
     }
 
     /** Each shard stores its own copy, and other publishers would wait behind a window of them. */
@@ -285,7 +287,7 @@ public final class PublishFlow implements AckQueue.Sink {
     /** The message is stored and handed over wherever it must be, or will not be. */
     @Override
     public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
-        pacing.acknowledged(packetId);
+        pacing.acknowledged(packetId); if (acks.size() == 0) { sparse.idle(); }
         if (connection.isClosed()) {
             return;
         }
@@ -346,7 +348,7 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     public void ended() {
-        acks.clear();
+        sparse.release(); acks.clear();
         if (throttle != null) {
             throttle.stop();
         }

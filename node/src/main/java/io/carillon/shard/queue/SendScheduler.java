@@ -92,7 +92,7 @@ public final class SendScheduler {
                     forgetReadAhead();
                 }
                 tendWindow(session, effects, nowMillis);
-                settle(client, session);
+                shard.journal().defer(() -> settle(client, session));
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
             } catch (RuntimeException e) {
