@@ -225,6 +225,8 @@ mqtt:
   #outboundTopicAliasMax: 32
   # Time limit for storing a message; on timeout it is not acknowledged
   #publishTimeout: 30s
+  # On a busy node, how long a QoS 1 message of an otherwise idle client may wait to be stored with others; 0ms costs more CPU
+  #batchInterval: 20ms
   publishRate:
     # Publish rate limit in messages per second per client, enforced by backpressure
     #messages: off

@@ -235,7 +235,10 @@ public final class Outbox {
         return settledEver < doneEver;
     }
 
-    boolean isSettled(long done) {
+    /** Around withheld messages, sending can wait for the commit of a packet identifier. */
+public boolean needsPromptCommit() { return withholds && (withheld() != null || unsent() > 0); }
+
+boolean isSettled(long done) {
         return settledEver >= done;
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;

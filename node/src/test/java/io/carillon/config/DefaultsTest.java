@@ -83,6 +83,7 @@ final class DefaultsTest {
             log.format TEXT
             log.level INFO
             mqtt.allowEmptyClientId true
+            mqtt.batchInterval 20
             mqtt.clientIdMaxBytes 1024
             mqtt.connectTimeout 10000
             mqtt.connectionRate.burst 100
@@ -112,7 +113,6 @@ final class DefaultsTest {
             mqtt.publishRate.bytes 0
             mqtt.publishRate.messages 0
             mqtt.publishTimeout 30000
-            mqtt.batchInterval 20
             mqtt.queue.maxBytes 67108864
             mqtt.queue.maxMessages 100000
             mqtt.queue.policy REJECT_NEW

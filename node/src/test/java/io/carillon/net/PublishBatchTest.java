@@ -1,5 +1,9 @@
 package io.carillon.net;
 
+import org.junit.jupiter.api.Test;
+import io.carillon.mqtt.packet.Puback;
+import java.util.List;
+import io.carillon.mqtt.packet.MqttVersion;
 import static io.carillon.net.TestClient.publish;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,11 +1,13 @@
 package io.carillon.shard;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.QoS;
 
 /** A subscriber's PUBACK starts no commit of its own. */
 final class DeferredAcknowledgementTest {
-private final TestNode node = TestNode.start(1);
+private final TestNode node = TestNode.start(1, TestNode.SETTINGS);
 private final TestClient client = TestClient.durable(node, "c").subscribe("t", QoS.AT_LEAST_ONCE);
 
 @Test void aLoneMessageCostsOneRecord() {
@@ -32,12 +34,12 @@ private final TestClient client = TestClient.durable(node, "c").subscribe("t", Q
 @Test void aBacklogDrainsWithoutTheTimer() {
   for (int i = 0; i < 900; i++) { node.publish("t", "m", QoS.AT_LEAST_ONCE); }
   node.run();
-  assertEquals(900, client.takeMessages().size());
+  assertEquals(900, client.acknowledgeAll().size());
 }
 
 private void deliver() {
   node.publish("t", "m", QoS.AT_LEAST_ONCE);
   node.run();
-  assertEquals(1, client.takeMessages().size());
+  assertEquals(1, client.acknowledgeAll().size());
 }
 }

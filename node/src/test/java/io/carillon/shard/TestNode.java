@@ -204,7 +204,10 @@ final class TestNode {
         }
     }
 
-    /** Runs the shards until they rest: nothing new becomes durable. */
+    /** Stores deferred acknowledgements, without letting time pass. */
+void commitDeferred() { for (int i = 0; i < shardCount; i++) { shards.shard(i).post(leader -> leader.context().journal().whenDurable(() -> {}), () -> {}); } run(); }
+
+/** Runs the shards until they rest: nothing new becomes durable. */
     void runWithoutSync() {
         while (runShardsOnce()) {
             // again

@@ -1,5 +1,9 @@
 package io.carillon.net.loop;
 
+import java.util.concurrent.TimeUnit;
+import io.netty.channel.EventLoop;
+import io.carillon.loop.OnEventLoop;
+import java.util.ArrayDeque;
 /**
  * Starts the publishes of many sparse publishers together. A commit costs nearly the same for one
  * message as for fifty, and such clients do not wait for one PUBACK to send the next message.

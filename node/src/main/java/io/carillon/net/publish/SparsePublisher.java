@@ -1,4 +1,11 @@
 package io.carillon.net.publish;
+import io.carillon.topic.LoopTargets;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
+import io.carillon.topic.Match;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.Broker;
 
 /**
