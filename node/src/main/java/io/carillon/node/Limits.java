@@ -63,7 +63,8 @@ final class Limits {
                 queue(config),
                 Math.toIntExact(config.get(MqttKeys.OUTBOUND_MAX_BYTES)),
                 config.get(MqttKeys.CONNECT_TIMEOUT),
-                config.get(MqttKeys.PUBLISH_TIMEOUT), config.get(MqttKeys.BATCH_INTERVAL),
+                config.get(MqttKeys.PUBLISH_TIMEOUT),
+                config.get(MqttKeys.BATCH_INTERVAL),
                 config.get(MqttKeys.OUTBOUND_SLOW_READER_TIMEOUT),
                 new PublishRate(
                         config.get(MqttKeys.PUBLISH_RATE_MESSAGES),
@@ -100,7 +101,8 @@ final class Limits {
                         BridgeConfig.INFLIGHT_MAX),
                 clients.outboundBytesMax(),
                 clients.connectTimeoutMillis(),
-                clients.publishTimeoutMillis(), 0,
+                clients.publishTimeoutMillis(),
+                0,
                 clients.slowReaderTimeoutMillis(),
                 clients.publishRate(),
                 null);

@@ -236,9 +236,11 @@ public final class Outbox {
     }
 
     /** Around withheld messages, sending can wait for the commit of a packet identifier. */
-public boolean needsPromptCommit() { return withholds && (withheld() != null || unsent() > 0); }
+    public boolean needsPromptCommit() {
+        return withholds && (withheld() != null || unsent() > 0);
+    }
 
-boolean isSettled(long done) {
+    boolean isSettled(long done) {
         return settledEver >= done;
     }
 

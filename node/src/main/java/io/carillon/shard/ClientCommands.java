@@ -1,7 +1,7 @@
 package io.carillon.shard;
 
-import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -157,8 +157,8 @@ final class ClientCommands {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
                 case Publish _, Pubrel _ -> exactlyOnce.receive(client, session, packet, effects);
                 // A crash before its commit only repeats a QoS 1 message.
-case Puback _ -> shard.journal().defer(() -> session.acknowledge(packet, effects));
-default -> session.acknowledge(packet, effects);
+                case Puback _ -> shard.journal().defer(() -> session.acknowledge(packet, effects));
+                default -> session.acknowledge(packet, effects);
             }
         }
         effects.flush();

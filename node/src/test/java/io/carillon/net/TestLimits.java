@@ -7,7 +7,8 @@ import io.carillon.session.QueueLimits;
 
 /** The limits of a test, one by one. */
 final class TestLimits {
-    static final long BATCH_INTERVAL_MILLIS = 20; static final long PUBLISH_TIMEOUT_MILLIS = 30_000;
+    static final long BATCH_INTERVAL_MILLIS = 20;
+    static final long PUBLISH_TIMEOUT_MILLIS = 30_000;
 
     QoS maximumQos = QoS.EXACTLY_ONCE;
     boolean retainAvailable = true;
@@ -44,7 +45,8 @@ final class TestLimits {
                 queue,
                 outboundBytesMax,
                 10_000,
-                PUBLISH_TIMEOUT_MILLIS, BATCH_INTERVAL_MILLIS,
+                PUBLISH_TIMEOUT_MILLIS,
+                BATCH_INTERVAL_MILLIS,
                 30_000,
                 publishRate,
                 responseInformation);

@@ -57,7 +57,8 @@ final class ChunksTest {
         client.send(new Puback(2), new Puback(4), new Puback(5), new Puback(8));
         node.run();
         assertEquals(2, node.rows(Spaces.QUEUES).size());
-        client.send(new Puback(7)); node.commitDeferred();
+        client.send(new Puback(7));
+        node.commitDeferred();
         assertEquals(1, node.rows(Spaces.QUEUES).size(), "the second row is done with");
         node = node.crash();
         client = TestClient.durable(node, "c");

@@ -184,10 +184,14 @@ final class TestClient {
     }
 
     /** Takes what has come, and answers all of it, until nothing more comes. */
-    List<String> takeAndAcknowledge() { List<String> all = acknowledgeAll(); node.commitDeferred(); return all; }
+    List<String> takeAndAcknowledge() {
+        List<String> all = acknowledgeAll();
+        node.commitDeferred();
+        return all;
+    }
 
-/** The same, but the last acknowledgements may not be stored yet. */
-List<String> acknowledgeAll() {
+    /** The same, but the last acknowledgements may not be stored yet. */
+    List<String> acknowledgeAll() {
         List<String> all = new ArrayList<>();
         node.run();
         while (read < channel.sent.size()) {

@@ -205,9 +205,15 @@ final class TestNode {
     }
 
     /** Stores deferred acknowledgements, without letting time pass. */
-void commitDeferred() { for (int i = 0; i < shardCount; i++) { shards.shard(i).post(leader -> leader.context().journal().whenDurable(() -> {}), () -> {}); } run(); }
+    void commitDeferred() {
+        for (int i = 0; i < shardCount; i++) {
+            shards.shard(i)
+                    .post(leader -> leader.context().journal().whenDurable(() -> {}), () -> {});
+        }
+        run();
+    }
 
-/** Runs the shards until they rest: nothing new becomes durable. */
+    /** Runs the shards until they rest: nothing new becomes durable. */
     void runWithoutSync() {
         while (runShardsOnce()) {
             // again

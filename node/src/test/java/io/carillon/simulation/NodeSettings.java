@@ -79,7 +79,8 @@ final class NodeSettings {
                 queue,
                 usual.outboundBytesMax(),
                 2 * connectMillis,
-                15_000, 20,
+                15_000,
+                20,
                 usual.slowReaderTimeoutMillis(),
                 usual.publishRate(),
                 null);

@@ -90,10 +90,13 @@ public final class LeadershipAnnouncer {
         view.put(ownership);
     }
 
-    private void repeat() { renew(); loop.schedule(REPEAT_MILLIS, this::repeat); }
+    private void repeat() {
+        renew();
+        loop.schedule(REPEAT_MILLIS, this::repeat);
+    }
 
-/** Announces new revisions: a node that took this one for gone ignores the old ones. */
-public void renew() {
+    /** Announces new revisions: a node that took this one for gone ignores the old ones. */
+    public void renew() {
         for (Ownership each : List.copyOf(led.values())) {
             Ownership known = leaders.of(each.shard());
             if (known != null && known.epoch().compareTo(each.epoch()) > 0) {
@@ -102,9 +105,9 @@ public void renew() {
                 leads(each.shard(), each.epoch(), each.voters(), each.inSync());
             }
         }
-        }
+    }
 
-private void learn(Ownership heard) {
+    private void learn(Ownership heard) {
         try {
             leaders.learn(heard);
         } catch (IllegalArgumentException e) {

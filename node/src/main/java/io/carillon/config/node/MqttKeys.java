@@ -213,9 +213,14 @@ public final class MqttKeys {
                     "30s",
                     "Time limit for storing a message; on timeout it is not acknowledged");
 
-    public static final Key<Long> BATCH_INTERVAL = KEYS.of("mqtt.batchInterval", Units.millis("0ms", "100ms"), "20ms", "On a busy node, how long a QoS 1 message of an otherwise idle client may wait to be stored with others; 0ms costs more CPU");
+    public static final Key<Long> BATCH_INTERVAL =
+            KEYS.of(
+                    "mqtt.batchInterval",
+                    Units.millis("0ms", "100ms"),
+                    "20ms",
+                    "On a busy node, how long a QoS 1 message of an otherwise idle client may wait to be stored with others; 0ms costs more CPU");
 
-public static final Key<Long> PUBLISH_RATE_MESSAGES =
+    public static final Key<Long> PUBLISH_RATE_MESSAGES =
             KEYS.of(
                     "mqtt.publishRate.messages",
                     Units.orWord("off", 0, Units.count(1, 10_000_000)),

@@ -184,7 +184,13 @@ public final class ConnectedStage implements Stage {
 
     @Override
     public void packet(Packet packet) {
-        heard = true; if (publish != null) { publish.releaseHeld(); if (connection.isClosed()) { return; } }
+        heard = true;
+        if (publish != null) {
+            publish.releaseHeld();
+            if (connection.isClosed()) {
+                return;
+            }
+        }
         // Once per turn: a node that was paused or partitioned may have missed a revocation.
         if (!demanding
                 && (packet instanceof Publish || packet instanceof Subscribe)

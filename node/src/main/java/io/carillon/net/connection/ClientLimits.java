@@ -42,7 +42,8 @@ public record ClientLimits(
         QueueLimits queue,
         int outboundBytesMax,
         long connectTimeoutMillis,
-        long publishTimeoutMillis, long batchIntervalMillis,
+        long publishTimeoutMillis,
+        long batchIntervalMillis,
         long slowReaderTimeoutMillis,
         PublishRate publishRate,
         @Nullable String responseInformation) {
@@ -68,7 +69,8 @@ public record ClientLimits(
                     new QueueLimits(1_000, 16 << 20, false, 100),
                     1 << 20,
                     10_000,
-                    30_000, 0,
+                    30_000,
+                    0,
                     30_000,
                     PublishRate.UNLIMITED,
                     null);

@@ -23,7 +23,9 @@ public final class EventLoopDeliveries {
         this.deliveryLoops = List.copyOf(deliveryLoops);
     }
 
-public int size() { return deliveryLoops.size(); }
+    public int size() {
+        return deliveryLoops.size();
+    }
 
     /**
      * The delivery loops of the loops that serve the connections.

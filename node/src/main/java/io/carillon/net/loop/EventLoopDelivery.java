@@ -43,7 +43,8 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final LoopMemory memory;
     private final BackPressure backPressure;
     private final BackPressure lagPressure;
-    private final Timeouts timeouts; private final PublishBatcher batcher;
+    private final Timeouts timeouts;
+    private final PublishBatcher batcher;
     private final NetCounts counts = new NetCounts();
     private final PacketCounts received = new PacketCounts();
     private final PacketCounts sent = new PacketCounts();
@@ -64,7 +65,8 @@ public final class EventLoopDelivery implements DeliveryLoop {
         this.memory = memory;
         this.backPressure = new BackPressure(loop);
         this.lagPressure = new BackPressure(loop);
-        this.timeouts = new Timeouts(loop); this.batcher = new PublishBatcher(loop);
+        this.timeouts = new Timeouts(loop);
+        this.batcher = new PublishBatcher(loop);
     }
 
     @Override
@@ -116,9 +118,11 @@ public final class EventLoopDelivery implements DeliveryLoop {
         return pacer;
     }
 
-    public PublishBatcher batcher() { return batcher; }
+    public PublishBatcher batcher() {
+        return batcher;
+    }
 
-public Timeouts timeouts() {
+    public Timeouts timeouts() {
         return timeouts;
     }
 

@@ -1,9 +1,10 @@
 package io.carillon.net.loop;
 
-import java.util.concurrent.TimeUnit;
-import io.netty.channel.EventLoop;
 import io.carillon.loop.OnEventLoop;
+import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Starts the publishes of many sparse publishers together. A commit costs nearly the same for one
  * message as for fifty, and such clients do not wait for one PUBACK to send the next message.
@@ -13,39 +14,54 @@ import java.util.ArrayDeque;
  */
 @OnEventLoop
 public final class PublishBatcher {
-private static final long PERIOD_MILLIS = 1_000;
+    private static final long PERIOD_MILLIS = 1_000;
 
-/** With fewer stored publishes per period, most batches would have one message. A lone sparse client sends at most 20. */
-private static final int BUSY_MIN = 25;
+    /**
+     * With fewer stored publishes per period, most batches would have one message. A lone sparse
+     * client sends at most 20.
+     */
+    private static final int BUSY_MIN = 25;
 
-private final EventLoop loop;
-private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-private long period;
-private int ofThisPeriod;
-private int ofLastPeriod;
+    private final EventLoop loop;
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private long period;
+    private int ofThisPeriod;
+    private int ofLastPeriod;
 
-PublishBatcher(EventLoop loop) { this.loop = loop; }
+    PublishBatcher(EventLoop loop) {
+        this.loop = loop;
+    }
 
-/** Counts a sparse publisher's message that has to be stored or replicated. */
-public void count() { ofThisPeriod++; }
+    /** Counts a sparse publisher's message that has to be stored or replicated. */
+    public void count() {
+        ofThisPeriod++;
+    }
 
-/** Runs the task with the next batch; false if there is too little traffic for batches. */
-public boolean offer(Runnable start, long nowMillis, long intervalMillis) {
-  long current = nowMillis / PERIOD_MILLIS;
-  if (current != period) {
-    ofLastPeriod = current == period + 1 ? ofThisPeriod : 0;
-    ofThisPeriod = 0;
-    period = current;
-  }
-  if (ofLastPeriod < BUSY_MIN) { return false; }
-  if (waiting.isEmpty()) {
-    var _ = loop.schedule(this::startAll, intervalMillis - Math.floorMod(nowMillis, intervalMillis), TimeUnit.MILLISECONDS);
-  }
-  waiting.add(start);
-  return true;
-}
+    /** Runs the task with the next batch; false if there is too little traffic for batches. */
+    public boolean offer(Runnable start, long nowMillis, long intervalMillis) {
+        long current = nowMillis / PERIOD_MILLIS;
+        if (current != period) {
+            ofLastPeriod = current == period + 1 ? ofThisPeriod : 0;
+            ofThisPeriod = 0;
+            period = current;
+        }
+        if (ofLastPeriod < BUSY_MIN) {
+            return false;
+        }
+        if (waiting.isEmpty()) {
+            var _ =
+                    loop.schedule(
+                            this::startAll,
+                            intervalMillis - Math.floorMod(nowMillis, intervalMillis),
+                            TimeUnit.MILLISECONDS);
+        }
+        waiting.add(start);
+        return true;
+    }
 
-private void startAll() {
-  while (!waiting.isEmpty()) { waiting.remove().run(); }
-}
+    private void startAll() {
+        while (!waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+    }
 }

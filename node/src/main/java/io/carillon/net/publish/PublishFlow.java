@@ -55,7 +55,8 @@ public final class PublishFlow implements AckQueue.Sink {
     private final SessionLink session;
     private final ReceiveQuota quota;
     private final PublishRoutes routes;
-    private final AckQueue acks; private final SparsePublisher sparse;
+    private final AckQueue acks;
+    private final SparsePublisher sparse;
     private final PublishPacer.Publisher pacing;
     private final Admission admission;
     private final PublishEntry entry;
@@ -89,7 +90,8 @@ public final class PublishFlow implements AckQueue.Sink {
                     case IN_PROCESS -> PublishEntry.BRIDGE;
                 };
 
-        this.sparse = new SparsePublisher(connection, broker); this.routes = new PublishRoutes(broker.access());
+        this.sparse = new SparsePublisher(connection, broker);
+        this.routes = new PublishRoutes(broker.access());
         this.acks =
                 new AckQueue(
                         connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
@@ -120,14 +122,17 @@ public final class PublishFlow implements AckQueue.Sink {
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
         switch (packet.qos()) {
             case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
-            case AT_LEAST_ONCE -> atLeastOnce(packet, route); case EXACTLY_ONCE -> exactlyOnce(packet, route);
+            case AT_LEAST_ONCE -> atLeastOnce(packet, route);
+            case EXACTLY_ONCE -> exactlyOnce(packet, route);
         }
     }
 
     /** Call before any further packet of the client is handled. */
-public void releaseHeld() { sparse.release(); }
+    public void releaseHeld() {
+        sparse.release();
+    }
 
-private void deny(Publish packet, Denial denial) {
+    private void deny(Publish packet, Denial denial) {
         switch (denial.check()) {
             case ACL, RESERVED_TOPIC, BRIDGE_STATE -> refuse(packet);
             case DELAY -> rejectDelay(packet, denial.cause());
@@ -138,9 +143,17 @@ private void deny(Publish packet, Denial denial) {
         }
     }
 
-    private void atLeastOnce(Publish packet, PublishRoute route) { quota.take(); Match match = match(route); if (sparse.publishes(match)) { sparse.hold(() -> route(packet, route, match(route))); } else { route(packet, route, match); } }
+    private void atLeastOnce(Publish packet, PublishRoute route) {
+        quota.take();
+        Match match = match(route);
+        if (sparse.publishes(match)) {
+            sparse.hold(() -> route(packet, route, match(route)));
+        } else {
+            route(packet, route, match);
+        }
+    }
 
-private void exactlyOnce(Publish packet, PublishRoute route) {
+    private void exactlyOnce(Publish packet, PublishRoute route) {
         switch (session) {
             case DurableLink durable -> {
                 quota.take();
@@ -167,7 +180,7 @@ private void exactlyOnce(Publish packet, PublishRoute route) {
     }
 
     /** True if the outcome comes later. */
-private boolean route(Publish packet, PublishRoute route, Match match) {
+    private boolean route(Publish packet, PublishRoute route, Match match) {
         if (isBridge == null) {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
@@ -180,7 +193,8 @@ private boolean route(Publish packet, PublishRoute route, Match match) {
             countFanOut(packet, route);
             pace(packet);
             acks.await(ack);
-        } return outcome == null;
+        }
+        return outcome == null;
     }
 
     /** Each shard stores its own copy, and other publishers would wait behind a window of them. */
@@ -287,7 +301,10 @@ private boolean route(Publish packet, PublishRoute route, Match match) {
     /** The message is stored and handed over wherever it must be, or will not be. */
     @Override
     public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
-        pacing.acknowledged(packetId); if (acks.size() == 0) { sparse.idle(); }
+        pacing.acknowledged(packetId);
+        if (acks.size() == 0) {
+            sparse.idle();
+        }
         if (connection.isClosed()) {
             return;
         }
@@ -348,7 +365,8 @@ private boolean route(Publish packet, PublishRoute route, Match match) {
     }
 
     public void ended() {
-        sparse.release(); acks.clear();
+        sparse.release();
+        acks.clear();
         if (throttle != null) {
             throttle.stop();
         }

@@ -1,68 +1,95 @@
 package io.carillon.net.publish;
-import io.carillon.topic.LoopTargets;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import java.util.function.BooleanSupplier;
-import io.carillon.topic.Match;
+
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.topic.LoopTargets;
+import io.carillon.topic.Match;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one QoS 1 message of a client for the next batch of the {@link PublishBatcher}, if the client
- * was idle before it. Its next packet or the end of its connection releases the message, so order is kept.
+ * Holds one QoS 1 message of a client for the next batch of the {@link PublishBatcher}, if the
+ * client was idle before it. Its next packet or the end of its connection releases the message, so
+ * order is kept.
  */
 @OnEventLoop
 final class SparsePublisher {
-/** A client that publishes sooner after its PUBACK may have waited for it. */
-private static final long IDLE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
-private static final long BUSY = Long.MIN_VALUE;
+    /** A client that publishes sooner after its PUBACK may have waited for it. */
+    private static final long IDLE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
-private final ClientConnection connection;
-private final Broker broker;
-private long idleSinceNanos;
-private @Nullable BooleanSupplier held;
+    private static final long BUSY = Long.MIN_VALUE;
 
-SparsePublisher(ClientConnection connection, Broker broker) {
-  this.connection = connection;
-  this.broker = broker;
-  this.idleSinceNanos = nowNanos() - connection.nanosSincePing();
-}
+    private final ClientConnection connection;
+    private final Broker broker;
+    private long idleSinceNanos;
+    private @Nullable BooleanSupplier held;
 
-/** Notes a message; true if it leaves the event loops, and the client was idle before it. */
-boolean publishes(Match match) {
-  if (idleSinceNanos == BUSY || broker.limits().batchIntervalMillis() == 0 || !mayBeStored(match)) { return false; }
-  long idleNanos = nowNanos() - idleSinceNanos;
-  idleSinceNanos = BUSY;
-  return idleNanos >= IDLE_NANOS_MIN;
-}
+    SparsePublisher(ClientConnection connection, Broker broker) {
+        this.connection = connection;
+        this.broker = broker;
+        this.idleSinceNanos = nowNanos() - connection.nanosSincePing();
+    }
 
-private boolean mayBeStored(Match match) {
-  for (LoopTargets each : match.deliveryLoops()) {
-    if (each.deliveryLoop() >= broker.deliveryLoops().size()) { return true; }
-  }
-  return match.groups().length > 0;
-}
+    /** Notes a message; true if it leaves the event loops, and the client was idle before it. */
+    boolean publishes(Match match) {
+        if (idleSinceNanos == BUSY
+                || broker.limits().batchIntervalMillis() == 0
+                || !mayBeStored(match)) {
+            return false;
+        }
+        long idleNanos = nowNanos() - idleSinceNanos;
+        idleSinceNanos = BUSY;
+        return idleNanos >= IDLE_NANOS_MIN;
+    }
 
-/** The route returns true if the message awaits its outcome. */
-void hold(BooleanSupplier route) {
-  held = route;
-  if (!connection.deliveryLoop().batcher().offer(this::release, broker.clock().millis(), broker.limits().batchIntervalMillis())) { release(); }
-}
+    private boolean mayBeStored(Match match) {
+        for (LoopTargets each : match.deliveryLoops()) {
+            if (each.deliveryLoop() >= broker.deliveryLoops().size()) {
+                return true;
+            }
+        }
+        return match.groups().length > 0;
+    }
 
-void release() {
-  BooleanSupplier route = held;
-  if (route == null) { return; }
-  held = null;
-  try {
-    if (route.getAsBoolean()) { connection.deliveryLoop().batcher().count(); }
-  } catch (RuntimeException e) { connection.failed(e); }
-}
+    /** The route returns true if the message awaits its outcome. */
+    void hold(BooleanSupplier route) {
+        held = route;
+        if (!connection
+                .deliveryLoop()
+                .batcher()
+                .offer(
+                        this::release,
+                        broker.clock().millis(),
+                        broker.limits().batchIntervalMillis())) {
+            release();
+        }
+    }
 
-/** The client has all its acknowledgements. */
-void idle() {
-  if (idleSinceNanos == BUSY) { idleSinceNanos = nowNanos(); }
-}
+    void release() {
+        BooleanSupplier route = held;
+        if (route == null) {
+            return;
+        }
+        held = null;
+        try {
+            if (route.getAsBoolean()) {
+                connection.deliveryLoop().batcher().count();
+            }
+        } catch (RuntimeException e) {
+            connection.failed(e);
+        }
+    }
 
-private long nowNanos() { return connection.deliveryLoop().loop().ticker().nanoTime(); }
+    /** The client has all its acknowledgements. */
+    void idle() {
+        if (idleSinceNanos == BUSY) {
+            idleSinceNanos = nowNanos();
+        }
+    }
+
+    private long nowNanos() {
+        return connection.deliveryLoop().loop().ticker().nanoTime();
+    }
 }

@@ -111,8 +111,11 @@ public final class RetainedFeed {
     /** Starts or restarts the replay of a subscription, after those that are pending. */
     void confirm(Subscription confirmed) {
         unconfirmed--;
-// Until now a node may not have known the route, so a live message may have a successor that was missed.
-if (lookups.clearSuperseded(confirmed.filter())) { discardPages(); }
+        // Until now a node may not have known the route, so a live message may have a successor
+        // that was missed.
+        if (lookups.clearSuperseded(confirmed.filter())) {
+            discardPages();
+        }
         cancel(confirmed.filter().text());
         lookups.add(confirmed);
     }

@@ -129,7 +129,8 @@ public final class RetainedFeed implements Client.Feed {
     /** The request's subscriptions are durable, and all nodes know them. */
     public void confirm(Object request, List<String> filters, Runnable suback) {
         for (String filter : filters) {
-            if (unconfirmed.remove(filter, request)) { forgetEarlyMessages(subscription(filter));
+            if (unconfirmed.remove(filter, request)) {
+                forgetEarlyMessages(subscription(filter));
                 lookups.add(subscription(filter));
             }
         }
@@ -142,16 +143,21 @@ public final class RetainedFeed implements Client.Feed {
         resume();
     }
 
-    /** While a node did not know the route, the successor of a live message may have been missed. */
-private void forgetEarlyMessages(Subscription subscription) {
- if (shard.settings().isClustered() && client.sink() == null) {
-  String filter = subscription.filter().text();
-  outdated |= lookups.clearSuperseded(subscription.filter());
-  if (!progress.cursor(filter).skipped().isEmpty()) { progress.update(filter, ReplayCursor.START); outdated = true; }
- }
-}
+    /**
+     * While a node did not know the route, the successor of a live message may have been missed.
+     */
+    private void forgetEarlyMessages(Subscription subscription) {
+        if (shard.settings().isClustered() && client.sink() == null) {
+            String filter = subscription.filter().text();
+            outdated |= lookups.clearSuperseded(subscription.filter());
+            if (!progress.cursor(filter).skipped().isEmpty()) {
+                progress.update(filter, ReplayCursor.START);
+                outdated = true;
+            }
+        }
+    }
 
-/**
+    /**
      * Ends the replay of a filter that is about to be unsubscribed [MQTT-3.10.4-2]
      * [MQTT3-3.10.4-2].
      */

@@ -92,7 +92,11 @@ public final class SendScheduler {
                     forgetReadAhead();
                 }
                 tendWindow(session, effects, nowMillis);
-                if (session.outbox().needsPromptCommit()) { settle(client, session); } else { shard.journal().defer(() -> settle(client, session)); }
+                if (session.outbox().needsPromptCommit()) {
+                    settle(client, session);
+                } else {
+                    shard.journal().defer(() -> settle(client, session));
+                }
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
             } catch (RuntimeException e) {

@@ -32,10 +32,10 @@ public final class Journal {
     private static final long PIGGYBACK_MILLIS_MAX = 5_000;
     private static final long DEFER_MILLIS_MAX = 50;
 
-/** Half of what a session may leave unsettled, so that it does not wait for the timer. */
-private static final int DEFERRED_MAX = 128;
+    /** Half of what a session may leave unsettled, so that it does not wait for the timer. */
+    private static final int DEFERRED_MAX = 128;
 
-private static final Supplier<ShardRecord> EMPTY = Journal::emptyRecord;
+    private static final Supplier<ShardRecord> EMPTY = Journal::emptyRecord;
 
     private final ShardId shard;
     private final ReplicatedLog<ShardRecord> log;
@@ -47,7 +47,11 @@ private static final Supplier<ShardRecord> EMPTY = Journal::emptyRecord;
     private final List<Supplier<ShardRecord>> gathering = new ArrayList<>(2);
 
     private final Map<Object, ShardRecord> piggybacked = new LinkedHashMap<>();
-    private boolean piggybackTimer; private boolean sealScheduled; private boolean deferring; private boolean deferTimer; private int deferred;
+    private boolean piggybackTimer;
+    private boolean sealScheduled;
+    private boolean deferring;
+    private boolean deferTimer;
+    private int deferred;
 
     private final boolean clustered;
     private final Durations commits;
@@ -105,20 +109,56 @@ private static final Supplier<ShardRecord> EMPTY = Journal::emptyRecord;
      * @param part asked once for what it has by then; the same object at each call
      */
     public void gather(Supplier<ShardRecord> part) {
-        if (!gathering.contains(part)) { gathering.add(part); }
-if (deferring && ++deferred < DEFERRED_MAX) { sealLater(); } else { sealThisTurn(); } }
+        if (!gathering.contains(part)) {
+            gathering.add(part);
+        }
+        if (deferring && ++deferred < DEFERRED_MAX) {
+            sealLater();
+        } else {
+            sealThisTurn();
+        }
+    }
 
-/**
- * Runs a step that nobody waits for. What it gathers or awaits starts no commit: it joins the next
- * record, or is appended within 100 ms.
- */
-public void defer(Runnable step) { deferring = true; try { step.run(); } finally { deferring = false; } }
+    /**
+     * Runs a step that nobody waits for. What it gathers or awaits starts no commit: it joins the
+     * next record, or is appended within 100 ms.
+     */
+    public void defer(Runnable step) {
+        deferring = true;
+        try {
+            step.run();
+        } finally {
+            deferring = false;
+        }
+    }
 
-private void sealThisTurn() { if (!sealScheduled) { sealScheduled = true; loop.atTurnEnd(() -> { sealScheduled = false; sealAtTurnEnd(); }); } }
+    private void sealThisTurn() {
+        if (!sealScheduled) {
+            sealScheduled = true;
+            loop.atTurnEnd(
+                    () -> {
+                        sealScheduled = false;
+                        sealAtTurnEnd();
+                    });
+        }
+    }
 
-private void sealLater() { if (!deferTimer) { deferTimer = true; long record = newest(); loop.schedule(DEFER_MILLIS_MAX, () -> { deferTimer = false;
- if (newest() == record) { sealAtTurnEnd(); } else if (!gathering.isEmpty()) { sealLater(); } }); } }
-
+    private void sealLater() {
+        if (!deferTimer) {
+            deferTimer = true;
+            long record = newest();
+            loop.schedule(
+                    DEFER_MILLIS_MAX,
+                    () -> {
+                        deferTimer = false;
+                        if (newest() == record) {
+                            sealAtTurnEnd();
+                        } else if (!gathering.isEmpty()) {
+                            sealLater();
+                        }
+                    });
+        }
+    }
 
     /**
      * Puts a change at the start of the next record, replacing an earlier one with the same key. On
@@ -177,7 +217,7 @@ private void sealLater() { if (!deferTimer) { deferTimer = true; long record = n
             return;
         }
         deferred = 0;
-// What the parts wait for meanwhile is this record.
+        // What the parts wait for meanwhile is this record.
         ShardRecord record =
                 gathering.size() == 1
                         ? gathering.getFirst().get()
@@ -327,7 +367,10 @@ private void sealLater() { if (!deferTimer) { deferTimer = true; long record = n
         if (!isBehind()) {
             durable.run();
         } else {
-            waiters.add(new Waiter(newest(), durable, failed)); if (deferred > 0 && !deferring) { sealThisTurn(); }
+            waiters.add(new Waiter(newest(), durable, failed));
+            if (deferred > 0 && !deferring) {
+                sealThisTurn();
+            }
         }
     }
 

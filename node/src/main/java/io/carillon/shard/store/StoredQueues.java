@@ -481,7 +481,9 @@ public final class StoredQueues implements QueueStore {
     private void change(SessionQueue queue) {
         if (!queue.changed) {
             queue.changed = true;
-            changed.add(queue); } journal.gather(turnRecord);
+            changed.add(queue);
+        }
+        journal.gather(turnRecord);
     }
 
     private void learn(SessionQueue queue, long seq) {

@@ -40,7 +40,11 @@ public record Leaderships(
     }
 
     public void register(PeerMessageDispatcher dispatcher) {
-        dispatcher.onUp(_ -> { said.repeat(); announcer.renew(); });
+        dispatcher.onUp(
+                _ -> {
+                    said.repeat();
+                    announcer.renew();
+                });
         dispatcher.on(PeerMessageType.LEADERS, (_, body) -> hear(body));
     }
 
