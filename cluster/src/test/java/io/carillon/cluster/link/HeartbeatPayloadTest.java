@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what two nodes say to each other with their heartbeats. */
 class HeartbeatPayloadTest {
-    private static final long BEAT_MILLIS = 500;
+    private static final long BEAT_MILLIS = 250;
 
     private final SimNet net = new SimNet();
     private final SimNode n1 = SimNode.start(net, 1);
@@ -68,7 +68,7 @@ class HeartbeatPayloadTest {
         assertEquals(List.of(), one.agreed);
         two.agreesTo = 7;
         net.run(BEAT_MILLIS);
-        assertEquals(List.of("n2 to 7 of 1000"), one.agreed);
+        assertEquals(List.of("n2 to 7 of 500"), one.agreed);
         one.says = 8;
         net.run(BEAT_MILLIS);
         assertEquals(1, one.agreed.size());
@@ -98,7 +98,7 @@ class HeartbeatPayloadTest {
         net.pipes.getFirst().hangs = false;
         net.settle();
         assertTrue(two.heard.contains("n1 1 says 7"));
-        assertEquals(List.of("n2 to 7 of 510"), one.agreed);
+        assertEquals(List.of("n2 to 7 of 260"), one.agreed);
     }
 
     @Test

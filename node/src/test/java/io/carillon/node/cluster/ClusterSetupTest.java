@@ -58,13 +58,13 @@ final class ClusterSetupTest {
         assertEquals(
                 new RaftSettings.Timing(200, 1_000, 2_000),
                 ClusterSetup.raft(setup().config(), sync).timing());
-        assertEquals(6, setup().links().silentBeatsMax());
+        assertEquals(8, setup().links().silentBeatsMax());
         ClusterSetup patient = setup("cluster.failureTimeout=20s");
         assertEquals(
                 new RaftSettings.Timing(200, 4_000, 8_000),
                 ClusterSetup.raft(patient.config(), sync).timing());
-        assertEquals(500, patient.links().beatMillis());
-        assertEquals(24, patient.links().silentBeatsMax());
+        assertEquals(250, patient.links().beatMillis());
+        assertEquals(44, patient.links().silentBeatsMax());
         assertEquals(20_000, patient.core().failureTimeout().millis());
         assertEquals(20_000, patient.member(1).failureTimeout().millis());
         assertEquals("20s", patient.member(1).card().settings().get("cluster.failureTimeout"));
