@@ -178,6 +178,8 @@ restore:
   claimName: ""
   # The backup's path on that volume. No node runs until you clear it.
   file: ""
+  # Restart the expiry interval of offline sessions, so that those of an old backup are kept.
+  renewSessions: false
 
 # A node sizes its heap and caches from its memory limit (at least 384Mi), or from the host's memory if there is no
 # limit. See docs/kubernetes.md#sizing.

@@ -28,7 +28,7 @@ spec:
       containers:
         - name: restore
           {{- include "carillon.task.container" . | nindent 10 }}
-          args: [--restore, {{ printf "/backups/%s" .Values.restore.file | quote }}]
+          args: [--restore, {{ printf "/backups/%s" .Values.restore.file | quote }}{{ if .Values.restore.renewSessions }}, --renew-sessions{{ end }}]
           # The settings that determine the restored data.
           env:
             - {name: CARILLON_NODE_NAME, value: {{ $name }}-0}

@@ -27,6 +27,8 @@ node:
   #io: auto
   # Feature level of a new cluster or standalone data directory; default: the latest
   #initialFeatureLevel: 1
+  # Rehearse a restore: serve clients with sinks, bridges, wills, delayed messages and expiry paused
+  #rehearsal: false
 
 # Client listeners, by name. If none is configured, tcp and websocket are the defaults.
 listeners:
@@ -463,7 +465,7 @@ bridges:
     #topics: sensors/# out 1 "" plant-7/, commands/# in 1
     # MQTT version: 5, or 3.1.1, which does not forward properties
     #protocol: '5'
-    # Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME
+    # Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME, and survives a restore or a rename
     #clientId: carillon-plant
     # User name on the remote broker
     #userName: plant-7

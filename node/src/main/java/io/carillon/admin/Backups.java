@@ -6,6 +6,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.ListBackupsResponse;
 import io.carillon.api.v1.StoredBackup;
+import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.storage.PrivateFolder;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.rocks.RocksStore;
@@ -94,6 +95,9 @@ public final class Backups {
     /** A node goes on from that data directory: if it was a copy, it is none any more. */
     public static void adopt(Path dataDir) {
         try {
+            if (isCopy(dataDir)) {
+                PasswordFileEdits.skipStoredEdits(dataDir);
+            }
             Files.deleteIfExists(dataDir.resolve(NOTE));
         } catch (IOException e) {
             LOG.warn("{} can't be removed: {}", dataDir.resolve(NOTE), e.toString());

@@ -46,7 +46,8 @@ public record BridgeAnswers(
                 .setConnected(standing.connected())
                 .setRemote(standing.remote())
                 .setSince(AdminViews.time(standing.sinceMillis()))
-                .setProblem(standing.problem())
+                .setProblem(
+                        connectors.rehearsal() ? "paused by node.rehearsal" : standing.problem())
                 .setMessagesOut(state.out().passed().sum())
                 .setMessagesIn(state.in().passed().sum())
                 .setMessagesRefused(state.out().refused().sum() + state.in().refused().sum())

@@ -104,6 +104,9 @@ public record SinkAnswers(
                             "node %s has no such sink; configure it, or: carillonctl session delete '%s'"
                                     .formatted(node, session.clientId()));
         }
+        if (sinks.isRehearsal()) {
+            return queue.setState(Sink.State.PAUSED).setProblem("paused by node.rehearsal");
+        }
         sinks.status(session.sink())
                 .condition(session.index())
                 .ifPresent(
@@ -134,7 +137,8 @@ public record SinkAnswers(
         try {
             Message message =
                     Message.of(Topic.of(request.getTopic()), request.getPayload().toByteArray());
-            String answer = SinkTargets.test(config, message, clock.millis());
+            String answer =
+                    SinkTargets.test(config, message, clock.millis(), request.getRollBack());
             return TestSinkResponse.newBuilder()
                     .setAnswer(answer)
                     .setMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The bans of feature level 1: each node stores its own list, and nodes merge their lists by time.
  * Changes block on the disk, and {@link Bans} serializes them.
  */
-final class LegacyBans {
+public final class LegacyBans {
     private static final String PREFIX = "ban/";
     private static final byte[] FIRST = PREFIX.getBytes(UTF_8);
     private static final byte[] END = "ban0".getBytes(UTF_8);
@@ -41,6 +41,14 @@ final class LegacyBans {
                     bans.put(ban.key(), ban);
                 }
             }
+        }
+    }
+
+    /** Writes encoded bans, by key, into the store of a stopped node. */
+    public static void restore(Store store, Space space, Map<String, byte[]> encoded) {
+        try (Batch batch = store.newBatch()) {
+            encoded.forEach((key, ban) -> batch.put(space, (PREFIX + key).getBytes(UTF_8), ban));
+            store.write(batch);
         }
     }
 

@@ -45,6 +45,12 @@ final class Bridge implements Link.User {
     private final Topic stateTopic;
     private final BridgeState state;
     private final BooleanSupplier isCurrent;
+
+    /**
+     * Until then, a new node knows neither the stored client ID nor whether the bridge is paused.
+     */
+    private final CompletableFuture<Void> caughtUp;
+
     private final CompletableFuture<Void> applied = new CompletableFuture<>();
     private @Nullable Future<?> looks;
     private @Nullable Future<?> retry;
@@ -71,7 +77,9 @@ final class Bridge implements Link.User {
             BridgeDirection out,
             BridgeDirection in,
             BridgeState state,
-            BooleanSupplier isCurrent) {
+            BooleanSupplier isCurrent,
+            CompletableFuture<Void> caughtUp) {
+        this.caughtUp = caughtUp;
         this.isCurrent = isCurrent;
         this.setup = setup;
         this.out = out;
@@ -229,6 +237,16 @@ final class Bridge implements Link.User {
             return;
         }
         int current = ++attempt;
+        if (!caughtUp.isDone()) {
+            onLoop(
+                    caughtUp,
+                    (_, _) -> {
+                        if (current == attempt) {
+                            approach();
+                        }
+                    });
+            return;
+        }
         List<BindAddress> remotes = setup.config().remote().addresses();
         BindAddress remote = remotes.get(nextRemote++ % remotes.size());
         tried = remote.toString();

@@ -29,9 +29,10 @@ import java.util.stream.Collectors;
 public final class Bridges implements AutoCloseable {
     private static final int STOP_SECONDS_MAX = 5;
 
-    private record Running(Bridge bridge, EventLoop loop, long revision) {}
+    private record Running(Bridge bridge, EventLoop loop, long revision, String clientId) {}
 
     private final Connectors connectors;
+    private final BridgeIdentity identity;
     private final BridgeHost home;
     private final List<EventLoop> loops;
     private final Class<? extends Channel> transport;
@@ -50,6 +51,7 @@ public final class Bridges implements AutoCloseable {
      */
     public Bridges(
             Connectors connectors,
+            BridgeIdentity identity,
             BridgeHost home,
             List<EventLoop> loops,
             Class<? extends Channel> transport,
@@ -57,6 +59,7 @@ public final class Bridges implements AutoCloseable {
             InstantSource clock) {
         this.connectors = connectors;
         this.home = home;
+        this.identity = identity;
         this.loops = loops;
         this.transport = transport;
         this.limits = limits;
@@ -83,9 +86,15 @@ public final class Bridges implements AutoCloseable {
 
     public Bridges start() {
         connectors.bridges().listen(this::reconcile);
+        identity.listen(this::reconcile);
         connectors.store().watch(Connectors.PAUSED_BRIDGES, _ -> reconcile());
         reconcile();
         return this;
+    }
+
+    /** What default remote client IDs start with. */
+    public String clientIdPrefix() {
+        return identity.prefix();
     }
 
     /** The state of each defined bridge, by name. */
@@ -112,7 +121,8 @@ public final class Bridges implements AutoCloseable {
      * @return the outcome, for operators
      */
     public String test(BridgeConfig config) throws IOException {
-        return BridgeProbe.run(setup(config, loops.getFirst()));
+        return BridgeProbe.run(
+                setup(config.withClientIdPrefix(identity.prefix()), loops.getFirst()));
     }
 
     private synchronized void reconcile() {
@@ -132,20 +142,27 @@ public final class Bridges implements AutoCloseable {
     }
 
     private void update(Definition<BridgeConfig> definition) {
+        BridgeConfig config = definition.config().withClientIdPrefix(identity.prefix());
+        String clientId = config.remote().clientId();
         Running before = running.get(definition.name());
         boolean paused = connectors.isPaused(definition.name());
         // The same loop, so that the old bridge stops before its successor starts.
         EventLoop loop = before == null ? loops.get(nextLoop++ % loops.size()) : before.loop();
-        if (before != null && before.revision() == definition.revision()) {
+        if (before != null
+                && before.revision() == definition.revision()
+                && before.clientId().equals(clientId)) {
             loop.execute(() -> before.bridge().setPaused(paused));
             return;
         }
         if (before != null) {
             loop.execute(before.bridge()::stop);
         }
-        Bridge bridge = create(definition, setup(definition.config(), loop));
-        running.put(definition.name(), new Running(bridge, loop, definition.revision()));
+        Bridge bridge = create(definition, setup(config, loop));
+        running.put(definition.name(), new Running(bridge, loop, definition.revision(), clientId));
         loop.execute(() -> bridge.start(paused));
+        if (config.remote().clientIdIsDefault()) {
+            identity.pin();
+        }
     }
 
     private Setup setup(BridgeConfig config, EventLoop loop) {
@@ -172,7 +189,8 @@ public final class Bridges implements AutoCloseable {
                 new BridgeDirection(setup.name(), out, mark, state.out(), clock),
                 new BridgeDirection(setup.name(), in, mark, state.in(), clock),
                 state,
-                () -> connectors.bridges().isCurrent(definition));
+                () -> connectors.bridges().isCurrent(definition),
+                connectors.store().caughtUp());
     }
 
     /** Disconnects from all remote brokers. Blocks for a few seconds at most. */
@@ -184,6 +202,7 @@ public final class Bridges implements AutoCloseable {
 
     private synchronized CompletableFuture<Void> stopAll() {
         closed = true;
+        identity.close();
         return CompletableFuture.allOf(
                 running.values().stream()
                         .map(each -> CompletableFuture.runAsync(each.bridge()::stop, each.loop()))

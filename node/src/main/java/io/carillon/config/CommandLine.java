@@ -26,13 +26,15 @@ public record CommandLine(
         List<String> sets,
         List<String> gone,
         boolean yes,
-        Optional<Path> backup) {
+        Optional<Path> backup,
+        boolean renewSessions) {
     /** The requested action; of several, the last of these. */
     public enum Action {
         RUN,
         RECOVER_ALONE,
         MAKE_STANDALONE,
         RESTORE,
+        VERIFY_BACKUP,
         CHECK_SETTINGS,
         CHECK,
         PRINT_CONFIG,
@@ -50,6 +52,8 @@ public record CommandLine(
                     "--recover-alone",
                     "--make-standalone",
                     "--restore",
+                    "--renew-sessions",
+                    "--verify-backup",
                     "--yes",
                     "--help",
                     "--version");
@@ -71,6 +75,10 @@ public record CommandLine(
 
               --restore FILE    fill the empty node.dataDir from a file of carillonctl cluster backup,
                                 with cluster.shards shards, then exit. Run it on one node only
+              --renew-sessions  with --restore: restart the expiry interval of each offline session
+              --verify-backup FILE
+                                check a cluster backup by a trial restore in a temporary directory,
+                                then exit with 0 or 1
               --recover-alone NODE,NODE...
                                 disaster recovery after the permanent loss of these nodes: recover
                                 the shards that lost quorum from this stopped node's replicas.
@@ -101,6 +109,7 @@ public record CommandLine(
         List<String> sets = new ArrayList<>();
         List<String> gone = new ArrayList<>();
         boolean yes = false;
+        boolean renewSessions = false;
         Optional<Path> backup = Optional.empty();
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
@@ -119,6 +128,11 @@ public record CommandLine(
                     actions.add(Action.RESTORE);
                     backup = file(argument, value(argument, rest, problems), problems);
                 }
+                case "--verify-backup" -> {
+                    actions.add(Action.VERIFY_BACKUP);
+                    backup = file(argument, value(argument, rest, problems), problems);
+                }
+                case "--renew-sessions" -> renewSessions = true;
                 case "--yes" -> yes = true;
                 case "--check-settings" -> actions.add(Action.CHECK_SETTINGS);
                 case "--check" -> actions.add(Action.CHECK);
@@ -128,10 +142,19 @@ public record CommandLine(
                 default -> problems.add(unknown(argument));
             }
         }
+        if (renewSessions && !actions.contains(Action.RESTORE)) {
+            problems.add(Origin.commandLine("--renew-sessions"), "needs --restore FILE");
+        }
+        if (actions.contains(Action.RESTORE) && actions.contains(Action.VERIFY_BACKUP)) {
+            problems.add(
+                    Origin.commandLine("--verify-backup"),
+                    "cannot be combined with --restore, which also verifies");
+        }
         if (!problems.isEmpty()) {
             throw new ConfigException(problems.all());
         }
-        return new CommandLine(Collections.max(actions), file, sets, gone, yes, backup);
+        return new CommandLine(
+                Collections.max(actions), file, sets, gone, yes, backup, renewSessions);
     }
 
     private static Optional<String> value(String option, Iterator<String> rest, Problems problems) {

@@ -34,7 +34,10 @@ public sealed interface Startup {
     record MakeStandalone(CarillonConfig config, boolean yes) implements Startup {}
 
     /** It fills an empty data directory from a cluster backup, and exits. */
-    record Restore(CarillonConfig config, Path backup) implements Startup {}
+    record Restore(CarillonConfig config, Path backup, boolean renewSessions) implements Startup {}
+
+    /** It checks that a cluster backup can be restored, and exits. */
+    record VerifyBackup(CarillonConfig config, Path backup) implements Startup {}
 
     /**
      * It would run a node, and ends with status 1 as its configuration is refused.
@@ -69,7 +72,12 @@ public sealed interface Startup {
                         new RecoverAlone(read(line, reader).config(), line.gone(), line.yes());
                 case MAKE_STANDALONE -> new MakeStandalone(read(line, reader).config(), line.yes());
                 case RESTORE ->
-                        new Restore(read(line, reader).config(), line.backup().orElseThrow());
+                        new Restore(
+                                read(line, reader).config(),
+                                line.backup().orElseThrow(),
+                                line.renewSessions());
+                case VERIFY_BACKUP ->
+                        new VerifyBackup(read(line, reader).config(), line.backup().orElseThrow());
                 case RUN -> new Run(read(line, reader));
             };
         } catch (ConfigException e) {

@@ -2,6 +2,7 @@ package io.carillon.connector;
 
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.loop.AnyThread;
@@ -14,7 +15,8 @@ public record Connectors(
         Definitions<SinkConfig> sinks,
         Definitions<BridgeConfig> bridges,
         Definitions<WorkQueueConfig> workQueues,
-        MetadataStore store) {
+        MetadataStore store,
+        boolean rehearsal) {
     /** Has a row for each paused bridge. */
     public static final MetadataTable PAUSED_BRIDGES = MetadataTable.global("paused-bridges");
 
@@ -25,11 +27,12 @@ public record Connectors(
                         ConnectorKind.BRIDGE, node.config().bridges(), node.values(), store),
                 new Definitions<>(
                         ConnectorKind.WORK_QUEUE, node.config().workQueues(), node.values(), store),
-                store);
+                store,
+                node.config().get(NodeKeys.REHEARSAL));
     }
 
     public boolean isPaused(String bridge) {
-        return store.local(PAUSED_BRIDGES).containsKey(bridge);
+        return rehearsal || store.local(PAUSED_BRIDGES).containsKey(bridge);
     }
 
     /** The listener runs after each change of a sink or bridge and must not block. */

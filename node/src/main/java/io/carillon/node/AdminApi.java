@@ -20,6 +20,9 @@ import io.carillon.admin.connector.WorkQueueSteps;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
 import io.carillon.admin.importer.ImportAnswers;
+import io.carillon.admin.inspect.AuditTrail;
+import io.carillon.admin.inspect.InspectionService;
+import io.carillon.admin.inspect.NodeEndpoints;
 import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.message.MessageHandlers;
@@ -34,6 +37,7 @@ import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.user.AccessAdmin;
+import io.carillon.api.access.Audit;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.MeasureTraffic;
 import io.carillon.api.between.NodeDescription;
@@ -132,6 +136,7 @@ record AdminApi(
                         core.deployment().routes(),
                         core.deliveryLoops().deliveryLoops().size());
         Handlers handlers = handlers(history);
+        registerInspection(handlers, parts);
         NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
         AdminServer server = serveGrpc(control, handlers);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
@@ -236,8 +241,11 @@ record AdminApi(
                         core.shards().count(),
                         core.metadata().features(),
                         core.time(),
-                        lastBackup));
+                        lastBackup,
+                        core.bans(),
+                        bridges::clientIdPrefix));
         services.add(new RebalanceService(nodes));
+        services.add(new InspectionService(nodes));
         ClientAccess access = core.access();
         services.addAll(
                 new AccessAdmin(
@@ -354,6 +362,17 @@ record AdminApi(
         handlers.on(ReadTrace.class, new Traces(name(), watchers, timer)::read);
         handlers.on(MeasureTraffic.class, meter::measure);
         handlers.on(GetHistoryRequest.class, _ -> history.history());
+    }
+
+    private void registerInspection(Handlers handlers, ShutdownStack parts) {
+        AuditTrail trail =
+                parts.add("audit trail", new AuditTrail(name(), config().dataDir(), core.time()));
+        parts.add("audit events", Audit.listen(trail::record));
+        InspectionService.register(
+                handlers,
+                new NodeEndpoints(
+                        name(), config().listeners(), this::listening, certificates::loaded),
+                trail);
     }
 
     private String nodeOf(Subscriber subscriber) {

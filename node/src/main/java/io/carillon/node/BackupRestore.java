@@ -3,12 +3,18 @@ package io.carillon.node;
 import io.carillon.admin.Backups;
 import io.carillon.admin.backup.BackupFile;
 import io.carillon.api.v1.BackupManifest;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.ban.LegacyBans;
+import io.carillon.bridge.BridgeIdentity;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.loop.GuardedClock;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.LocalCopy;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.shard.reshard.RestoreOptions;
 import io.carillon.storage.PrivateFolder;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -23,6 +29,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * Fills an empty data directory from a cluster backup. The result is the store of a standalone
@@ -40,11 +47,13 @@ final class BackupRestore {
 
     private final CarillonConfig config;
     private final Path file;
+    private final boolean renewSessions;
     private final PrintStream out;
     private final Path dataDir;
     private final Path staging;
 
-    BackupRestore(CarillonConfig config, Path file, PrintStream out) {
+    BackupRestore(CarillonConfig config, Path file, boolean renewSessions, PrintStream out) {
+        this.renewSessions = renewSessions;
         this.config = config;
         this.file = file;
         this.out = out;
@@ -67,14 +76,54 @@ final class BackupRestore {
         }
     }
 
-    /** Returns the exit status. Blocks. */
-    int run() throws StartException {
+    private BackupFile open() throws IOException, StartException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new StartException(
                     file
                             + " is not a readable file; pass a file of carillonctl cluster backup, or use carillonctl backup restore for a node's backup directory");
         }
-        try (BackupFile backup = BackupFile.open(file)) {
+        return BackupFile.open(file);
+    }
+
+    /**
+     * Restores into a temporary directory, which shows more than checksums do. Returns the exit
+     * status. Blocks.
+     */
+    int verify() throws StartException {
+        try (BackupFile backup = open()) {
+            backup.verify();
+            Path trial = Files.createTempDirectory("carillon-verify-");
+            try {
+                Resharder.Result result = fill(backup, trial, backup.shards());
+                BackupManifest manifest = backup.manifest();
+                out.printf(
+                        "%s is valid: cluster %s at %s, release %s, feature level %d, %d shards, %d sessions, %d retained messages.%n",
+                        file,
+                        manifest.getCluster(),
+                        Instant.ofEpochSecond(manifest.getSnapshotsFrom().getSeconds()),
+                        manifest.getVersion(),
+                        manifest.getFeatureLevel(),
+                        backup.shards(),
+                        result.sessions(),
+                        result.retainedMessages());
+                warnOfExpiry(result, "restore with --renew-sessions");
+                return 0;
+            } finally {
+                Backups.delete(trial);
+            }
+        } catch (FileSystemException e) {
+            throw new StartException(
+                    "cannot write the trial restore: "
+                            + e
+                            + "; choose another directory with CARILLON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+        } catch (IOException e) {
+            throw new StartException("cannot use " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns the exit status. Blocks. */
+    int run() throws StartException {
+        try (BackupFile backup = open()) {
             PrivateFolder.make(dataDir);
             try (FileChannel lock =
                     FileChannel.open(
@@ -120,7 +169,11 @@ final class BackupRestore {
     }
 
     private String identity(BackupManifest manifest) {
-        return manifest.getId() + " into " + config.get(ClusterKeys.SHARDS) + " shards\n";
+        return manifest.getId()
+                + " into "
+                + config.get(ClusterKeys.SHARDS)
+                + " shards"
+                + (renewSessions ? ", sessions renewed\n" : "\n");
     }
 
     private void restore(BackupFile backup) throws IOException, StartException {
@@ -135,7 +188,8 @@ final class BackupRestore {
                 shards);
         Backups.delete(staging);
         try {
-            Resharder.Result result = fill(backup, shards);
+            Resharder.Result result = fill(backup, staging, shards);
+            keepBridgePrefix(backup);
             Path store = staging.resolve(STORE);
             Files.writeString(
                     store.resolve(MARKER),
@@ -150,9 +204,35 @@ final class BackupRestore {
             out.printf(
                     "Restored %d sessions and %d retained messages to %s. Start this node, and any other nodes with empty data directories.%n",
                     result.sessions(), result.retainedMessages(), dataDir);
+            out.println(
+                    "Stored users, tokens and bans are as in the backup: repeat later removals and revocations. Password and ACL files are left as they are.");
+            warnOfExpiry(
+                    result, "empty the data directory and restore again with --renew-sessions");
             warnOfHeap(result.inHeap());
         } finally {
             Backups.delete(staging);
+        }
+    }
+
+    /** From feature level 3 on, the metadata store has it. */
+    private void keepBridgePrefix(BackupFile backup) throws IOException {
+        if (backup.manifest().getFeatureLevel() >= FeatureLevel.V3) {
+            return;
+        }
+        if (!config.get(ClusterKeys.ENABLED)) {
+            BridgeIdentity.save(dataDir, backup.bridgePrefix());
+        } else if (!backup.bridgePrefix().equals(config.get(ClusterKeys.NAME))) {
+            out.printf(
+                    "note: bridges without a clientId connected as %s-BRIDGE; set that clientId to resume their remote sessions%n",
+                    backup.bridgePrefix());
+        }
+    }
+
+    private void warnOfExpiry(Resharder.Result result, String remedy) {
+        if (result.expired() > 0) {
+            out.printf(
+                    "warning: %d offline sessions have expired since the backup, and are deleted with their queues %d minutes after the start; to keep them, %s%n",
+                    result.expired(), GuardedClock.STEADY.toMinutes(), remedy);
         }
     }
 
@@ -165,17 +245,27 @@ final class BackupRestore {
         }
     }
 
-    private Resharder.Result fill(BackupFile backup, int shards)
+    private Resharder.Result fill(BackupFile backup, Path directory, int shards)
             throws IOException, StartException {
-        try (RocksStore target = RocksStore.open(staging, Core.spaces(), Limits.store(config));
+        try (RocksStore target = RocksStore.open(directory, Core.spaces(), Limits.store(config));
                 Store scratch =
                         RocksStore.open(
-                                staging.resolve("scratch"), Resharder.SCRATCH_SPACES, SCRATCH)) {
+                                directory.resolve("scratch"), Resharder.SCRATCH_SPACES, SCRATCH)) {
             NodeRecord.check(target, shards);
             new LocalCopy(target, NodeRecord.SPACE, target::requireFeatureLevel)
                     .adoptLevel(backup.manifest().getFeatureLevel());
-            return Resharder.copy(
-                    backup, target, shards, config.get(MqttKeys.QUEUE_QOS0_WHILE_OFFLINE), scratch);
+            // Replaying the backup's edits would overwrite newer entries of the password file.
+            RestoreOptions options =
+                    new RestoreOptions(
+                            config.get(MqttKeys.QUEUE_QOS0_WHILE_OFFLINE),
+                            System.currentTimeMillis(),
+                            renewSessions,
+                            Set.of(AccessTables.FILE_EDITS));
+            Resharder.Result result = Resharder.copy(backup, target, shards, options, scratch);
+            LocalCopy.seed(target, NodeRecord.SPACE);
+            LegacyBans.restore(target, NodeRecord.SPACE, backup.legacyBans());
+            target.sync();
+            return result;
         }
     }
 }

@@ -1,8 +1,11 @@
 package io.carillon.node;
 
 import io.carillon.bridge.BridgeHost;
+import io.carillon.bridge.BridgeIdentity;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
@@ -19,6 +22,7 @@ import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,8 +50,17 @@ record BridgeHostAdapter(
                         core.shards(),
                         core.trie(),
                         core.messages());
+        BridgeIdentity identity =
+                config.get(ClusterKeys.ENABLED)
+                        ? new BridgeIdentity(
+                                core.metadata(), config.get(ClusterKeys.NAME), Optional.empty())
+                        : new BridgeIdentity(
+                                core.metadata(),
+                                config.get(NodeKeys.NAME),
+                                core.disk().map(_ -> config.dataDir()));
         return new Bridges(
                 core.connectors(),
+                identity,
                 host,
                 core.ioLoops().all(),
                 core.ioLoops().clientChannel(),

@@ -159,7 +159,7 @@ record Core(
                         publisher::get,
                         deployment.retained(all::get),
                         access.rights(),
-                        time,
+                        Rehearsal.start(config, time, readiness),
                         Limits.shards(
                                         config,
                                         metadata.features(),

@@ -57,9 +57,15 @@ public final class Main {
                     onData(
                             () -> new ClusterExit(config, System.out).run(yes),
                             "the node is still a cluster member");
-            case Startup.Restore(CarillonConfig config, Path backup) ->
+            case Startup.VerifyBackup(CarillonConfig config, Path backup) ->
                     onData(
-                            () -> new BackupRestore(config, backup, System.out).run(),
+                            () -> new BackupRestore(config, backup, false, System.out).verify(),
+                            "verification failed");
+            case Startup.Restore(CarillonConfig config, Path backup, boolean renewSessions) ->
+                    onData(
+                            () ->
+                                    new BackupRestore(config, backup, renewSessions, System.out)
+                                            .run(),
                             "nothing was restored");
             case Startup.Check(CarillonConfig config) -> {
                 // The readers log what they load, which is of no interest here.

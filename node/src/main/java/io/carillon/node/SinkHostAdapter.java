@@ -28,7 +28,8 @@ record SinkHostAdapter(
         MessageRouter router,
         OtherNodes others,
         boolean othersAnswer,
-        FeatureLevel features)
+        FeatureLevel features,
+        boolean rehearsal)
         implements SinkHost {
 
     /** How long a node's start waits for the queues of its sinks. */
@@ -41,7 +42,8 @@ record SinkHostAdapter(
                         core.messages(),
                         core.deployment().others(),
                         config.admin().enabled(),
-                        core.metadata().features());
+                        core.metadata().features(),
+                        core.connectors().rehearsal());
         return new Sinks(
                 core.connectors().sinks(), new SinkQueues(core.shards()), host, core.time());
     }

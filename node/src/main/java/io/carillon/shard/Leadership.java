@@ -250,7 +250,9 @@ final class Leadership {
     }
 
     private void fillOutbox() {
-        delayed.releaseDue();
+        if (!context.clock().timersPaused()) {
+            delayed.releaseDue();
+        }
         presence.storePending();
     }
 

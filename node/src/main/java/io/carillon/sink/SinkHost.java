@@ -13,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
 public interface SinkHost {
     FeatureLevel features();
 
+    /**
+     * Whether targets must be left alone: even connecting would fence the sinks of the original
+     * cluster.
+     */
+    boolean rehearsal();
+
     /** Routes a message of the broker's own; completes once it is stored, or can't be. */
     CompletableFuture<PublishOutcome> publish(Publication publication);
 

@@ -89,6 +89,9 @@ final class SinkPump {
     void run(CompletableFuture<SinkSession> subscribed) {
         try {
             session = await(subscribed);
+            if (sink.host().rehearsal()) {
+                stopped.await();
+            }
 
             while (!isStopped()) {
                 connect();

@@ -26,7 +26,11 @@ public final class SinkTargets {
     private SinkTargets() {}
 
     static SinkTarget open(SinkConfig sink, String queueId, long timeoutMillis) throws IOException {
-        TargetSetup setup = new TargetSetup(sink.name(), queueId, sink.login(), timeoutMillis);
+        return open(
+                sink, new TargetSetup(sink.name(), queueId, sink.login(), timeoutMillis, false));
+    }
+
+    private static SinkTarget open(SinkConfig sink, TargetSetup setup) throws IOException {
         return switch (sink.target()) {
             case KafkaConfig kafka -> KafkaTarget.open(kafka, setup);
             case PostgresConfig postgres -> PostgresTarget.open(postgres, setup);
@@ -37,16 +41,28 @@ public final class SinkTargets {
     /**
      * Writes one message past the queues, over a connection of its own. Blocks for some seconds.
      *
+     * @param rollBack whether a transactional target discards the message
      * @return what the target said
      */
-    public static String test(SinkConfig sink, Message message, long nowMillis)
+    public static String test(SinkConfig sink, Message message, long nowMillis, boolean rollBack)
             throws IOException, RecordRefused {
         Message stamped = new Stamp(nowMillis, "carillonctl", null).on(message);
         Queued queued =
                 new Queued(0, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null, stamped, 0);
-        try (SinkTarget target =
-                open(sink, "test", Math.min(sink.timeoutMillis(), TEST_MILLIS_MAX))) {
-            return target.write(List.of(new SinkMessage("test", queued, nowMillis)));
+        SinkMessage test = new SinkMessage("test", queued, nowMillis);
+        TargetSetup setup =
+                new TargetSetup(
+                        sink.name(),
+                        "test",
+                        sink.login(),
+                        Math.min(sink.timeoutMillis(), TEST_MILLIS_MAX),
+                        rollBack);
+        try (SinkTarget target = open(sink, setup)) {
+            if (rollBack && target.isTransactional()) {
+                target.probe(test);
+                return "written and rolled back";
+            }
+            return target.write(List.of(test));
         }
     }
 }

@@ -84,6 +84,10 @@ public final class Sinks implements AutoCloseable {
                 .collect(Collectors.toMap(name -> name, this::status));
     }
 
+    public boolean isRehearsal() {
+        return host.rehearsal();
+    }
+
     public SinkStatus status(String sink) {
         return statuses.computeIfAbsent(sink, _ -> new SinkStatus());
     }

@@ -35,7 +35,7 @@ record Skipper(SinkSetup sink, SinkSession queue) {
 
     private int skip(long endSeq) throws IOException, QueueLost, InterruptedException {
         DeadLetters deadLetters = new DeadLetters(sink);
-        long from = firstUnwritten();
+        long from = sink.host().rehearsal() ? 0 : firstUnwritten();
         int skipped = 0;
         while (true) {
             List<DeadLetters.Rejected> page =

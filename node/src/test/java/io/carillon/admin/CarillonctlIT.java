@@ -123,6 +123,7 @@ final class CarillonctlIT {
         expect("io.carillon.net is set to debug on n1", "log", "set", "io.carillon.net", "debug");
         expect("io.carillon.net +DEBUG", "log", "list");
         expect("No listener has a certificate", "cert", "reload");
+        expect("ReloadCertificates +OK", "audit", "--kind", "all", "--search", "reloadcert");
         expect("Copied .* to .*backups/first", "backup", "first");
         expect("^first .* n1 .*/backups/first$", "backup", "list");
         String copy = folder.resolve("backups/first").toString();

@@ -148,6 +148,7 @@ final class DefaultsTest {
             node.eventLoops 0
             node.io auto
             node.name host-1
+            node.rehearsal false
             node.shutdownDelay 0
             node.shutdownTimeout 30000
             storage.blockCache 67108864

@@ -1,11 +1,15 @@
 package io.carillon.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import io.carillon.api.v1.AddUserRequest;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -13,6 +17,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.StorageException;
+import io.carillon.testing.AdminCalls;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
@@ -21,20 +26,29 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code carillonctl backup}: a node goes back to what it had, and forth again. */
 final class RestorationTest {
@@ -42,6 +56,7 @@ final class RestorationTest {
 
     @TempDir Path data;
     private int shards = 16;
+    private final List<String> settings = new ArrayList<>();
 
     @Test
     void aNodeGoesBackToABackupWhichStaysAsItIs() throws Exception {
@@ -94,6 +109,9 @@ final class RestorationTest {
         data = data.resolve("new");
         shards = 5;
         assertRestoreFails(truncated, "truncated");
+        assertTrue(verify(file).contains("16 shards, 0 sessions, 1 retained"));
+        assertThrows(StartException.class, () -> verify(truncated));
+        assertFalse(Files.exists(data), "verification leaves the data directory alone");
         Files.createDirectories(data.resolve("restoring/db")); // as a killed restore leaves it
         String refusal = assertThrows(StorageException.class, this::start).getMessage();
         assertTrue(refusal.contains("has not finished"), refusal);
@@ -105,11 +123,183 @@ final class RestorationTest {
         assertTrue(restoreCluster(file).contains("already restored"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePasswordFileIsLeftAsItIs(boolean nodeBackup) throws Exception {
+        Path passwords = Files.writeString(data.resolve("passwords"), "");
+        Path backup = data.resolve(nodeBackup ? "backups/monday" : "all.zip");
+        settings.add("auth.passwords.file=" + passwords);
+        Carillonctl ctl;
+        try (Broker broker = start()) {
+            ctl = ctl(broker);
+            addFileUser(broker, "leaver");
+            ctl.expect("Copied", "backup", "monday");
+            backUp(broker);
+        }
+        Files.writeString(passwords, "");
+        data = data.resolve("new");
+        if (nodeBackup) {
+            ctl.expect("Restored", restore(backup.toString()));
+        } else {
+            restoreCluster(backup);
+        }
+        try (Broker broker = start()) {
+            addFileUser(broker, "ann");
+        }
+        assertEquals(
+                List.of("ann"),
+                Files.readAllLines(passwords).stream().map(line -> line.split(":", 2)[0]).toList());
+    }
+
+    @Test
+    void aBackupBeforeFinalizingKeepsItsBansAndLevel() throws Exception {
+        settings.add("node.initialFeatureLevel=1");
+        Path file;
+        try (Broker broker = start()) {
+            ctl(broker).expect("", "ban", "add", "--user", "mallory");
+            file = backUp(broker);
+        }
+        settings.clear();
+        data = data.resolve("new");
+        restoreCluster(file);
+        try (Broker broker = start()) {
+            ctl(broker).expect("mallory", "ban", "list");
+            assertTrue(verify(backUp(broker)).contains("feature level 1"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aBridgeResumesItsRemoteSessionAfterARenameAndARestore(int level) throws Exception {
+        try (Broker remote = start()) {
+            Carillonctl remoteCtl = ctl(remote);
+            data = data.resolve("edge");
+            settings.addAll(
+                    List.of(
+                            "node.initialFeatureLevel=" + level,
+                            "bridges.up.topics=state in 1",
+                            "bridges.up.remotes=127.0.0.1:" + remote.address("tcp").getPort()));
+            for (String host : List.of("first", "renamed", "restored")) {
+                settings.add("node.name=" + host);
+                if (host.equals("restored")) {
+                    Path file = data.resolve("all.zip");
+                    data = data.resolve("new");
+                    restoreCluster(file);
+                }
+                try (Broker edge = start()) {
+                    await().atMost(WAIT)
+                            .untilAsserted(
+                                    () -> ctl(edge).expect("\\d +connected", "bridge", "list"));
+                    if (host.equals("renamed")) {
+                        backUp(edge);
+                    }
+                }
+                assertEquals(
+                        List.of("first-up"),
+                        Pattern.compile("\\w+-up\\b")
+                                .matcher(remoteCtl.run("session", "list"))
+                                .results()
+                                .map(MatchResult::group)
+                                .toList());
+            }
+        }
+    }
+
+    @Test
+    void aRehearsalHoldsEverythingUntilANormalStart() throws Exception {
+        settings.add("delayed.enabled=true");
+        Path file;
+        try (Broker broker = start();
+                RawClient reader = RawClient.durable("reader", MqttVersion.V5);
+                Socket device = new Socket()) {
+            reader.connect(broker.address("tcp"));
+            reader.subscribe("t", QoS.AT_LEAST_ONCE);
+            reader.disconnect();
+            device.connect(broker.address("tcp"));
+            // CONNECT of client d, with the will "will" for topic t at QoS 1.
+            device.getOutputStream()
+                    .write(
+                            HexFormat.of()
+                                    .parseHex("101600044d515454040e0000000164000174000477696c6c"));
+            assertEquals(0, device.getInputStream().readNBytes(4)[3]);
+            file = backUp(broker);
+        }
+        data = data.resolve("new");
+        restoreCluster(file);
+        try (ServerSocketChannel target =
+                ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+            target.configureBlocking(false);
+            String address = "127.0.0.1:" + target.socket().getLocalPort();
+            settings.addAll(
+                    List.of(
+                            "node.rehearsal=true",
+                            "sinks.s.topics=t",
+                            "sinks.s.http.url=http://" + address,
+                            "bridges.b.topics=t out 1",
+                            "bridges.b.remotes=" + address));
+            try (Broker broker = start();
+                    RawClient reader = RawClient.durable("reader", MqttVersion.V5)) {
+                assertTrue(reader.connect(broker.address("tcp")));
+                reader.publish("$delayed/0/t", "due".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
+                reader.publish("t", "live".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
+                assertEquals(List.of("live"), payloads(reader, 1));
+                assertEquals(List.of(), reader.drain(Duration.ofMillis(1_500)));
+                reader.disconnect();
+                ctl(broker).expect("paused +1 ", "sink", "list");
+                ctl(broker).expect("paused", "bridge", "list");
+                assertNull(target.accept());
+            }
+            settings.remove("node.rehearsal=true");
+            try (Broker broker = start();
+                    RawClient reader = RawClient.durable("reader", MqttVersion.V5)) {
+                reader.connect(broker.address("tcp"));
+                assertEquals(List.of("due", "will"), payloads(reader, 2));
+                await().atMost(WAIT).until(target::accept, Objects::nonNull).close();
+            }
+        }
+    }
+
+    private static List<String> payloads(RawClient client, int count) throws IOException {
+        List<String> payloads = new ArrayList<>();
+        while (payloads.size() < count) {
+            if (client.poll(WAIT).orElseThrow() instanceof ClientEvent.Delivered delivered) {
+                payloads.add(new String(delivered.publish().message().payload(), UTF_8));
+            }
+        }
+        return payloads.stream().sorted().toList();
+    }
+
+    private void addFileUser(Broker broker, String name) throws Exception {
+        try (AdminCalls admin = new AdminCalls(broker.adminAddress().orElseThrow(), data)) {
+            admin.users()
+                    .addUser(
+                            AddUserRequest.newBuilder()
+                                    .setName(name)
+                                    .setPassword(ByteString.copyFromUtf8("a long secret"))
+                                    .build());
+        }
+    }
+
+    private Path backUp(Broker broker) {
+        Path file = data.resolve("all.zip");
+        ctl(broker).expect("^Backed up", "cluster", "backup", file.toString());
+        return file;
+    }
+
+    private String verify(Path file) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        assertEquals(
+                0,
+                new BackupRestore(config().config(), file, false, new PrintStream(out, true, UTF_8))
+                        .verify());
+        return out.toString(UTF_8);
+    }
+
     private String restoreCluster(Path file) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertEquals(
                 0,
-                new BackupRestore(config().config(), file, new PrintStream(out, true, UTF_8))
+                new BackupRestore(config().config(), file, false, new PrintStream(out, true, UTF_8))
                         .run());
         return out.toString(UTF_8);
     }
@@ -173,6 +363,7 @@ final class RestorationTest {
                         "listeners.tcp.bind=127.0.0.1:0",
                         "http.enabled=false",
                         "admin.bind=127.0.0.1:0");
-        return new ConfigReader(Map.of(), "test").read(Optional.empty(), sets);
+        return new ConfigReader(Map.of(), "test")
+                .read(Optional.empty(), Stream.concat(sets.stream(), settings.stream()).toList());
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.budget.Volume;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
@@ -15,6 +16,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.shard.reshard.RestoreOptions;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
@@ -22,9 +24,11 @@ import io.carillon.storage.StorageException;
 import io.carillon.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -40,6 +44,7 @@ class ReshardTest {
     private final int oldShards;
     private final int newShards;
     private TestNode node;
+    private RestoreOptions options = RestoreOptions.unchanged(true);
 
     ReshardTest(int oldShards, int newShards) {
         this.oldShards = oldShards;
@@ -93,7 +98,7 @@ class ReshardTest {
         node.run();
         assertEquals(2L * oldShards, node.metrics.broadcastsPending.get());
 
-        assertEquals(new Resharder.Result(DEVICES, 0, 0), reshard());
+        assertEquals(new Resharder.Result(DEVICES, 0, 0, 0), reshard());
         assertEquals(DEVICES, node.metrics.sessionsEvicted.get());
         assertEquals(3 * DEVICES, node.metrics.queuedMessages.get());
         node.publish("all", "after", QoS.AT_LEAST_ONCE);
@@ -178,6 +183,73 @@ class ReshardTest {
         assertEquals(DEVICES, node.metrics.sessions.get());
         node.advanceSeconds(200);
         node.assertEmptyStore();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void sessionsOfAnOldBackupAreReportedOrRenewed(boolean evicted, boolean renew)
+            throws IOException {
+        if (evicted) {
+            evictDevices();
+        } else {
+            subscribeDevices();
+        }
+        List<byte[]> backup = snapshot();
+        node.clock.advanceMillis(7_200_000);
+        options = new RestoreOptions(true, node.clock.millis(), renew, Set.of());
+        assertEquals(renew ? 0 : DEVICES, restore(backup).expired());
+        node.advanceSeconds(3_500);
+        assertEquals(renew ? DEVICES : 0, node.metrics.sessions.get());
+        node.advanceSeconds(200);
+        node.assertEmptyStore();
+    }
+
+    @Test
+    void aDelayedMessageIsNeitherLostNorRepeatedAtAnyTurnOfItsRelease() throws IOException {
+        for (int turns = 0; turns < 12; turns++) {
+            node = TestNode.start(oldShards, TestNode.SETTINGS.with(DelayedPublishTest.FEATURES));
+            DelayedPublishTest.publish(node, "ann", 0, "moves the outbox's head");
+            node.advanceSeconds(2);
+            TestClient.durable(node, "reader").subscribe("t", QoS.AT_LEAST_ONCE).vanish();
+            TestClient.durable(node, "member").subscribe("$share/g/t", QoS.AT_LEAST_ONCE).vanish();
+            DelayedPublishTest.publish(node, "ann", 1, "1");
+            DelayedPublishTest.publish(node, "ann", 1, "2");
+            node.clock.advanceMillis(1_000);
+            for (int i = 0; i < turns; i++) {
+                node.committer.runTurn();
+                node.loops.forEach(ManualLoop::runTurn);
+            }
+            restore(storedRows());
+            node.advanceSeconds(3);
+            for (String id : List.of("reader", "member")) {
+                assertEquals(
+                        List.of("t=1", "t=2"),
+                        received(TestClient.durable(node, id)),
+                        id + " at turn " + turns);
+            }
+        }
+    }
+
+    @Test
+    void aDelayedMessageReachesTheShardThatHadRejectedIt() throws IOException {
+        node = TestNode.start(oldShards, TestNode.SETTINGS.with(DelayedPublishTest.FEATURES));
+        for (int i = 0; i < DEVICES; i++) {
+            TestClient.durable(node, "d" + i).subscribe("t", QoS.AT_LEAST_ONCE).vanish();
+        }
+        DelayedPublishTest.publish(node, "ann", 1, "due");
+        BitSet full = new BitSet();
+        full.set((node.shards.number("ann") + 1) % oldShards);
+        node.shards.diskSpace().stopGrowth(full, List.of("n"));
+        node.advanceSeconds(3);
+        assertEquals(1, node.metrics.outboxMessages.get());
+        reshard();
+        node.advanceSeconds(3);
+        for (int i = 0; i < DEVICES; i++) {
+            List<String> messages = received(TestClient.durable(node, "d" + i));
+            assertEquals(
+                    List.of("t=due"),
+                    newShards % oldShards == 0 ? messages : messages.stream().distinct().toList());
+        }
     }
 
     @Test
@@ -379,7 +451,7 @@ class ReshardTest {
                         new Snapshot(shards),
                         target,
                         newShards,
-                        true,
+                        options,
                         new MemoryStore(Resharder.SCRATCH_SPACES));
         node = node.on(target, newShards);
         return result;

@@ -25,6 +25,7 @@ import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.shard.reshard.RestoreOptions;
 import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Cursor;
@@ -363,7 +364,11 @@ class RetainedReplayTest {
                 };
         MemoryStore target = new MemoryStore(TestNode.spaces());
         Resharder.copy(
-                backup, target, shardCount, false, new MemoryStore(Resharder.SCRATCH_SPACES));
+                backup,
+                target,
+                shardCount,
+                RestoreOptions.unchanged(false),
+                new MemoryStore(Resharder.SCRATCH_SPACES));
         return node.on(target, shardCount);
     }
 }

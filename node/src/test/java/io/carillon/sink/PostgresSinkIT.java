@@ -151,6 +151,9 @@ final class PostgresSinkIT {
         postgres.sql(
                 "GRANT INSERT ON plant.messages TO writer; GRANT SELECT, INSERT, UPDATE ON plant.carillon_positions TO writer");
 
+        node.ctl().expect("rolled back", "sink", "test", "history", "--roll-back");
+        postgres.awaitRows(
+                "SELECT count(*) FROM plant.carillon_positions WHERE queue = 'test'", "0");
         node.ctl().expect("INSERT 1 into plant.messages", "sink", "test", "history");
         node.publish("a", "x");
         postgres.awaitRows("SELECT topic FROM plant.messages ORDER BY 1", "a", "carillon/test");

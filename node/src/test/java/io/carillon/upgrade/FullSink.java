@@ -60,12 +60,7 @@ final class FullSink implements Part {
 
         ManagedSink.expect(nodes, NAME, "queued", "delayed", "rejected", "last");
         PacketClient bystander = nodes.connect(BYSTANDER);
-        if (nodes.isRestored() && nodes.node(0).metric("carillon_feature_level") == 2) {
-            // At this level the message waits in an outbox, which a restore renumbers.
-            bystander.expectPayloads("queued", "rejected", "delayed", "delayed", "last");
-        } else {
-            bystander.expectPayloads("queued", "rejected", "delayed", "last");
-        }
+        bystander.expectPayloads("queued", "rejected", "delayed", "last");
         bystander.disconnect();
     }
 

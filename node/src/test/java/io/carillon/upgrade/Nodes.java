@@ -19,7 +19,6 @@ import io.carillon.testing.cluster.Loopback;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,10 +145,6 @@ final class Nodes implements AutoCloseable {
 
     List<Path> dataDirs() {
         return cluster.nodes().stream().map(node -> folder.resolve(node.name())).toList();
-    }
-
-    boolean isRestored() {
-        return dataDirs().stream().anyMatch(each -> Files.exists(each.resolve("db/restored-from")));
     }
 
     Instant storedAt() {

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Struct;
+import io.carillon.api.v1.AuditEvent;
 import io.carillon.api.v1.PublishBatchRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -12,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +47,65 @@ public final class Audit {
     private static final Set<String> SHOWN_LISTS =
             Set.of("groups", "add_groups", "remove_groups", "rules", "topics", "clients");
 
+    private static final Pattern ACCESS_CALLS =
+            Pattern.compile("List|Get|Browse|Watch|Trace|Subscribe|Publish|Check");
+
+    /** One list for the process, like the log. */
+    private static final List<Consumer<AuditEvent>> LISTENERS = new CopyOnWriteArrayList<>();
+
     private Audit() {}
+
+    /**
+     * Passes each event, without node and time, to a listener that must not block, until the result
+     * is closed.
+     */
+    public static AutoCloseable listen(Consumer<AuditEvent> listener) {
+        LISTENERS.add(listener);
+        return () -> LISTENERS.remove(listener);
+    }
+
+    private static void emit(@Nullable Caller caller, AuditEvent.Builder event) {
+        if (caller != null) {
+            event.setCaller(caller.name())
+                    .setRole(caller.role().toString())
+                    .setAddress(caller.address());
+        }
+        LISTENERS.forEach(each -> each.accept(event.build()));
+    }
+
+    private static AuditEvent.Builder event(
+            AuditEvent.Kind kind, String call, String details, String outcome) {
+        return AuditEvent.newBuilder()
+                .setKind(kind)
+                .setCall(call)
+                .setDetails(details)
+                .setOutcome(outcome);
+    }
+
+    private static AuditEvent.Kind kindOf(
+            String call, MessageOrBuilder request, Status.Code outcome) {
+        if (outcome == Status.Code.UNAUTHENTICATED || outcome == Status.Code.PERMISSION_DENIED) {
+            return AuditEvent.Kind.REFUSAL;
+        }
+        FieldDescriptor dryRun = request.getDescriptorForType().findFieldByName("dry_run");
+        return ACCESS_CALLS.matcher(call).lookingAt()
+                        || (dryRun != null && request.hasField(dryRun))
+                ? AuditEvent.Kind.ACCESS
+                : AuditEvent.Kind.CHANGE;
+    }
 
     public static void write(
             Caller caller, MethodDescriptor<?, ?> method, MessageOrBuilder request, Status end) {
+        String call = String.valueOf(method.getBareMethodName());
+        String details = describe(request);
+        emit(
+                caller,
+                event(kindOf(call, request, end.getCode()), call, details, end.getCode().name()));
         LOG.atInfo()
                 .addMarker(AUDIT)
                 .setMessage("{} {}")
-                .addArgument(method.getBareMethodName())
-                .addArgument(describe(request))
+                .addArgument(call)
+                .addArgument(details)
                 .addKeyValue("by", caller.name())
                 .addKeyValue("role", caller.role())
                 .addKeyValue("from", caller.address())
@@ -81,6 +135,9 @@ public final class Audit {
      */
     public static void refused(
             String call, @Nullable Caller caller, String address, String outcome, String reason) {
+        emit(
+                caller,
+                event(AuditEvent.Kind.REFUSAL, shorten(call), reason, outcome).setAddress(address));
         LoggingEventBuilder line = LOG.atWarn().addMarker(REFUSAL);
         if (caller != null) {
             line = line.addKeyValue("by", caller.name()).addKeyValue("role", caller.role());

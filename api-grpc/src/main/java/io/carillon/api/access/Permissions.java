@@ -17,6 +17,7 @@ import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
+import io.carillon.api.v1.InspectionServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
 import io.carillon.api.v1.ListDelayedRequest;
 import io.carillon.api.v1.ListQueueRequest;
@@ -67,6 +68,7 @@ public final class Permissions {
                 WorkQueueServiceGrpc.getListWorkQueuesMethod(),
                 DelayedServiceGrpc.getListDelayedMethod(),
                 TopicServiceGrpc.getBrowseTopicsMethod(),
+                InspectionServiceGrpc.getListEndpointsMethod(),
                 LoginServiceGrpc.getLogInMethod(),
                 LoginServiceGrpc.getLogOutMethod(),
                 DiagnosisServiceGrpc.getExplainMethod(),
@@ -160,6 +162,7 @@ public final class Permissions {
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
                 BackupServiceGrpc.getBackupClusterMethod(),
+                InspectionServiceGrpc.getListAuditEventsMethod(),
                 ImportServiceGrpc.getImportStateMethod(),
                 AclServiceGrpc.getPutAclMethod(),
                 AclServiceGrpc.getUpdateAccessSettingsMethod(),

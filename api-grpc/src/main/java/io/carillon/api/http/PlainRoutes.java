@@ -31,6 +31,8 @@ final class PlainRoutes {
                             "retained/{topic}",
                             "MessageService/Publish",
                             Form.DELETE_RETAINED),
+                    query(GET, "audit", "InspectionService/ListAuditEvents"),
+                    query(GET, "endpoints", "InspectionService/ListEndpoints"),
                     query(GET, "delayed", "DelayedService/ListDelayed"),
                     query(DELETE, "delayed/{id}", "DelayedService/CancelDelayed"),
                     query(GET, "work-queues", "WorkQueueService/ListWorkQueues"),

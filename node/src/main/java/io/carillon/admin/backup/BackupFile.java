@@ -8,13 +8,16 @@ import io.carillon.api.v1.BackupManifest;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.shard.reshard.Resharder;
+import io.carillon.storage.Space;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -24,6 +27,10 @@ import java.util.zip.ZipFile;
 public final class BackupFile implements Closeable, Resharder.Source {
     static final int FORMAT = 1;
     static final String MANIFEST = "manifest.json";
+
+    /** Rows in the entry of shard 0 for the bans of feature level 1, which no shard stores. */
+    static final Space BANS = new Space("bans");
+
     private static final int MANIFEST_BYTES_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
 
@@ -113,6 +120,43 @@ public final class BackupFile implements Closeable, Resharder.Source {
 
     @Override
     public void read(int shard, StateRows.Visitor rows) throws IOException {
+        readAll(
+                shard,
+                (space, key, value) -> {
+                    if (!space.equals(BANS)) {
+                        rows.row(space, key, value);
+                    }
+                });
+    }
+
+    /** The encoded bans of feature level 1, by key. */
+    public Map<String, byte[]> legacyBans() throws IOException {
+        Map<String, byte[]> bans = new HashMap<>();
+        readAll(
+                0,
+                (space, key, value) -> {
+                    if (space.equals(BANS)) {
+                        bans.put(new String(key, UTF_8), value);
+                    }
+                });
+        return bans;
+    }
+
+    /**
+     * For backups that don't record it, a single leader of all shards is taken for a standalone
+     * node.
+     */
+    public String bridgePrefix() {
+        if (!manifest.getBridgePrefix().isEmpty()) {
+            return manifest.getBridgePrefix();
+        }
+        String first = manifest.getShards(0).getNode();
+        return manifest.getShardsList().stream().allMatch(each -> each.getNode().equals(first))
+                ? first
+                : manifest.getCluster();
+    }
+
+    private void readAll(int shard, StateRows.Visitor rows) throws IOException {
         try (InputStream in = entry(zip, entryName(shard))) {
             for (byte[] head = in.readNBytes(4); head.length > 0; head = in.readNBytes(4)) {
                 int length = head.length < 4 ? -1 : ByteBuffer.wrap(head).getInt();

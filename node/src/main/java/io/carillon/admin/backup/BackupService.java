@@ -2,7 +2,6 @@ package io.carillon.admin.backup;
 
 import com.google.protobuf.ByteString;
 import io.carillon.admin.reply.AdminViews;
-import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Checksum;
 import io.carillon.api.Refused;
 import io.carillon.api.server.AnswerStream;
@@ -13,13 +12,17 @@ import io.carillon.api.v1.BackupClusterRequest;
 import io.carillon.api.v1.BackupManifest;
 import io.carillon.api.v1.BackupServiceGrpc;
 import io.carillon.api.v1.BackupSummary;
+import io.carillon.ban.Ban;
+import io.carillon.ban.Bans;
 import io.carillon.config.Version;
 import io.carillon.metadata.FeatureLevel;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +30,16 @@ import org.slf4j.LoggerFactory;
 public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
 
+    private static final int BUFFERED_BYTES_MAX = 256 << 10;
+
     private final NodeFanOut nodes;
     private final String cluster;
     private final int shards;
     private final FeatureLevel features;
     private final InstantSource clock;
     private final LastBackup last;
+    private final Bans bans;
+    private final Supplier<String> bridgePrefix;
 
     public BackupService(
             NodeFanOut nodes,
@@ -40,7 +47,11 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
             int shards,
             FeatureLevel features,
             InstantSource clock,
-            LastBackup last) {
+            LastBackup last,
+            Bans bans,
+            Supplier<String> bridgePrefix) {
+        this.bans = bans;
+        this.bridgePrefix = bridgePrefix;
         this.nodes = nodes;
         this.cluster = cluster;
         this.shards = shards;
@@ -55,19 +66,21 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
     }
 
     private void backup(AnswerStream<BackupChunk> stream) throws Refused, InterruptedException {
-        // Below that level, bans are not stored in a shard.
-        MetadataCalls.require(features, FeatureLevel.V2, "a cluster backup");
+        // Read first: finalizing moves them into a shard.
+        List<Ban> unreplicated =
+                bans.isReplicated() ? List.of() : List.copyOf(bans.legacy().values());
         BackupManifest.Builder header =
                 BackupManifest.newBuilder()
                         .setId(UUID.randomUUID().toString())
                         .setCluster(cluster)
+                        .setBridgePrefix(bridgePrefix.get())
                         .setVersion(Version.TEXT)
                         .setSnapshotsFrom(AdminViews.time(clock.millis()));
         try (ClusterSnapshot snapshot = new ClusterSnapshot(nodes, header.getId())) {
             snapshot.open(shards);
             header.setSnapshotsUntil(AdminViews.time(clock.millis()))
                     .setFeatureLevel(features.current());
-            long bytes = send(snapshot, header.build(), stream);
+            long bytes = send(snapshot, header.build(), unreplicated, stream);
             last.record(clock.instant());
             LOG.info("sent cluster backup {}: {} shards, {} bytes", header.getId(), shards, bytes);
         } catch (IOException e) {
@@ -77,7 +90,10 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
 
     /** Returns the size of the file. */
     private long send(
-            ClusterSnapshot snapshot, BackupManifest header, AnswerStream<BackupChunk> stream)
+            ClusterSnapshot snapshot,
+            BackupManifest header,
+            List<Ban> unreplicated,
+            AnswerStream<BackupChunk> stream)
             throws IOException, Refused, InterruptedException {
         ByteString.Output buffer = ByteString.newOutput();
         Checksum checksum = new Checksum();
@@ -86,6 +102,12 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
                 file.beginShard();
                 while (file.append(snapshot.read(shard, file.offset()))) {
                     stream.send(drain(buffer, checksum, shard).build());
+                }
+                for (Ban ban : shard == 0 ? unreplicated : List.<Ban>of()) {
+                    file.append(ban);
+                    if (buffer.size() > BUFFERED_BYTES_MAX) {
+                        stream.send(drain(buffer, checksum, shard).build());
+                    }
                 }
                 file.endShard(snapshot.holder(shard));
             }

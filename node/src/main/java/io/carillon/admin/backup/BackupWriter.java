@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.Checksum;
 import io.carillon.api.v1.BackupManifest;
+import io.carillon.ban.Ban;
+import io.carillon.bytes.FieldWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,6 +42,19 @@ final class BackupWriter implements Closeable {
         data.writeTo(zip);
         data.writeTo(checksum);
         return !data.isEmpty();
+    }
+
+    /** Adds a ban of feature level 1 to the current shard. */
+    void append(Ban ban) throws IOException {
+        byte[] space = BackupFile.BANS.name().getBytes(UTF_8);
+        byte[] part =
+                new FieldWriter(128)
+                        .putByte(space.length)
+                        .putRest(space)
+                        .putSized(ban.key().getBytes(UTF_8))
+                        .putSized(ban.toBytes())
+                        .toBytes();
+        append(ByteString.copyFrom(new FieldWriter(128).putSized(part).toBytes()));
     }
 
     void endShard(String node) {

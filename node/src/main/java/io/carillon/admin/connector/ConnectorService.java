@@ -189,6 +189,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                         : sinks.find(name).config();
         TestSinkRequest message =
                 TestSinkRequest.newBuilder()
+                        .setRollBack(!request.getCommit())
                         .setTopic(
                                 request.getTopic().isEmpty() ? "carillon/test" : request.getTopic())
                         .setPayload(

@@ -8,6 +8,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class PasswordFileEdits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.password");
 
+    private static final String RESTORED = "password-file-edits.skip";
+
     private record Pending(long id, Optional<User> user) {}
 
     private final MetadataStore store;
@@ -48,6 +51,10 @@ public final class PasswordFileEdits implements AutoCloseable {
         this.store = store;
         this.file = file;
         applied = new AppliedEdits(dataDir.resolve("password-file-edits"));
+        if (Files.exists(dataDir.resolve(RESTORED))) {
+            applied.add(storedIds(), this::storedIds);
+            Files.delete(dataDir.resolve(RESTORED));
+        }
         file.listen(() -> fileChanged = true);
         store.watch(
                 AccessTables.FILE_EDITS,
@@ -58,6 +65,14 @@ public final class PasswordFileEdits implements AutoCloseable {
                     }
                     onChange.run();
                 });
+    }
+
+    /**
+     * Makes the next start ignore the edits in a restored store: the file is newer. Blocks on the
+     * disk.
+     */
+    public static void skipStoredEdits(Path dataDir) throws IOException {
+        Files.write(dataDir.resolve(RESTORED), new byte[0]);
     }
 
     private void enqueue(String name) {

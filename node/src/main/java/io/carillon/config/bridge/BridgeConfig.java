@@ -25,4 +25,20 @@ public record BridgeConfig(
         String stateTopic) {
     /** The most that {@code inflightMax} can be. */
     public static final int INFLIGHT_MAX = 1_000;
+
+    /** The same bridge with PREFIX-NAME as its remote client ID, unless one is configured. */
+    public BridgeConfig withClientIdPrefix(String prefix) {
+        return remote.clientIdIsDefault()
+                ? new BridgeConfig(
+                        name,
+                        remote.withClientId(prefix + "-" + name),
+                        topics,
+                        cleanStart,
+                        inflightMax,
+                        queueMessagesMax,
+                        queueBytesMax,
+                        retryMillisMax,
+                        stateTopic)
+                : this;
+    }
 }

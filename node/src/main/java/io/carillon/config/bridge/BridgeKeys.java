@@ -53,7 +53,7 @@ public final class BridgeKeys {
                     "bridges.*.clientId",
                     text("a client id"),
                     "carillon-plant",
-                    "Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME");
+                    "Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME, and survives a restore or a rename");
 
     static final Key<String> USER_NAME =
             KEYS.optional(
@@ -191,6 +191,7 @@ public final class BridgeKeys {
                         v5,
                         values.find(CLIENT_ID, CLIENT_ID.path(name))
                                 .orElseGet(() -> clientId(name, values)),
+                        values.find(CLIENT_ID, CLIENT_ID.path(name)).isEmpty(),
                         userName,
                         inline,
                         password,

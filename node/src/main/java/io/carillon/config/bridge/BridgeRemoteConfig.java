@@ -18,12 +18,27 @@ public record BridgeRemoteConfig(
         List<BindAddress> addresses,
         boolean v5,
         String clientId,
+        boolean clientIdIsDefault,
         Optional<String> userName,
         Optional<String> password,
         Optional<Path> passwordFile,
         Optional<RemoteTlsConfig> tls,
         int keepAliveSeconds,
         Optional<String> stateTopic) {
+    BridgeRemoteConfig withClientId(String id) {
+        return new BridgeRemoteConfig(
+                addresses,
+                v5,
+                id,
+                clientIdIsDefault,
+                userName,
+                password,
+                passwordFile,
+                tls,
+                keepAliveSeconds,
+                stateTopic);
+    }
+
     @Override
     public String toString() {
         return clientId + " at " + addresses; // without the password

@@ -69,6 +69,13 @@ public final class NodeKeys {
                     "1",
                     "Feature level of a new cluster or standalone data directory; default: the latest");
 
+    public static final Key<Boolean> REHEARSAL =
+            KEYS.clusterWide(
+                    "node.rehearsal",
+                    Types.BOOLEAN,
+                    "false",
+                    "Rehearse a restore: serve clients with sinks, bridges, wills, delayed messages and expiry paused");
+
     private NodeKeys() {}
 
     public static void check(Values values, Problems problems) {

@@ -80,6 +80,22 @@ public final class LocalCopy {
         }
     }
 
+    /**
+     * Fills the copy of a restored store, so that its first start already knows sinks, bridges and
+     * rules.
+     */
+    public static void seed(Store store, Space space) {
+        byte[] from =
+                MetadataLayout.stored(MetadataLayout.GLOBAL_SHARD, MetadataLayout.GLOBAL_ROWS);
+        try (Cursor cursor = store.cursor(MetadataLayout.SPACE, from, MetadataLayout.end(from));
+                Batch batch = store.newBatch()) {
+            for (boolean more = cursor.seek(from); more; more = cursor.next()) {
+                batch.put(space, stored(MetadataLayout.relative(cursor.key())), cursor.value());
+            }
+            store.write(batch);
+        }
+    }
+
     /** Makes a level durable on this node, then puts it into effect. Blocks on the disk. */
     public void adoptLevel(int level) {
         if (features.isAtLeast(level)) {

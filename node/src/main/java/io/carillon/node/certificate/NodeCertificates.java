@@ -79,8 +79,8 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
         reloadAll();
     }
 
-    /** The expiry of each endpoint's chain, and of its CAs under NAME.ca. Does not block. */
-    public Map<String, Instant> expiries() {
+    /** The certificates in use, by configuration section. Does not block. */
+    public Map<String, LoadedCertificates> loaded() {
         Map<String, LoadedCertificates> all = new HashMap<>();
         Listeners open = listeners;
         if (open != null) {
@@ -88,12 +88,18 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
                     .forEach((name, loaded) -> all.put("listeners." + name + ".tls", loaded));
         }
         endpoints.forEach(each -> all.put(each.name, each.loaded));
+        return all;
+    }
+
+    /** The expiry of each endpoint's chain, and of its CAs under NAME.ca. Does not block. */
+    public Map<String, Instant> expiries() {
         Map<String, Instant> expiries = new HashMap<>();
-        all.forEach(
-                (name, loaded) -> {
-                    loaded.chainExpiry().ifPresent(end -> expiries.put(name, end));
-                    loaded.authorityExpiry().ifPresent(end -> expiries.put(name + ".ca", end));
-                });
+        loaded().forEach(
+                        (name, loaded) -> {
+                            loaded.chainExpiry().ifPresent(end -> expiries.put(name, end));
+                            loaded.authorityExpiry()
+                                    .ifPresent(end -> expiries.put(name + ".ca", end));
+                        });
         return expiries;
     }
 

@@ -6,15 +6,23 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The queue limits of the sinks and bridges that are currently defined, by client ID. */
 @AnyThread
 public final class InternalQueues {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
     /** Client limits could evict the backlog of a bridge whose definition has not arrived yet. */
     private static final QueueLimits PROVISIONAL =
             new QueueLimits(Long.MAX_VALUE, Long.MAX_VALUE, false, 1);
 
     private final Set<String> provisional = new HashSet<>();
+
+    /** Sink queues that were loaded before the definitions. */
+    private final Set<String> unchecked = new HashSet<>();
+
     private volatile Map<String, QueueLimits> limits = Map.of();
     private volatile boolean hasSinks;
     private boolean complete;
@@ -41,6 +49,10 @@ public final class InternalQueues {
         limits = Map.copyOf(next);
         hasSinks = next.keySet().stream().anyMatch(QueueKind.SINK::names);
         complete = isComplete;
+        if (complete) {
+            unchecked.forEach(this::warnIfUndefined);
+            unchecked.clear();
+        }
         return changed;
     }
 
@@ -66,5 +78,16 @@ public final class InternalQueues {
 
     public boolean hasSinks() {
         return hasSinks;
+    }
+
+    /** Warns about a sink's queue that has no sink, once this node has all definitions. */
+    public synchronized void warnIfUndefined(String clientId) {
+        if (!complete) {
+            unchecked.add(clientId);
+        } else if (!contains(clientId)) {
+            LOG.warn(
+                    "{} holds messages for a sink that is not configured on this node: configure it, or delete the queue with carillonctl session delete",
+                    clientId);
+        }
     }
 }

@@ -25,12 +25,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The life of the sessions of a shard: saved, disconnected, their wills published, ended. */
 public final class Sessions implements EvictedSessions.Host {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     /** A session whose import has not ended by then is given up. */
     private static final long IMPORT_MILLIS_MAX = 3_600_000;
@@ -387,6 +384,10 @@ public final class Sessions implements EvictedSessions.Host {
     /** Called about once a second: publishes due wills and ends sessions whose time is up. */
     public void tick() {
         wills.tick();
+        if (shard.clock().timersPaused()) {
+            evicted.tick();
+            return;
+        }
         expiry.tick();
         evicted.tick();
         offlineMembers.tick();
@@ -524,12 +525,7 @@ public final class Sessions implements EvictedSessions.Host {
         shard.metrics().sessions.addAndGet(devices(client));
         if (client.sink() != null) {
             sinks.add(client);
-            if (!shard.settings().isExempt(client.id)) {
-                LOG.warn(
-                        "{} holds messages for a sink that is not configured on this node: configure it, or delete"
-                                + " the queue with carillonctl session delete",
-                        client.id);
-            }
+            shard.settings().ownQueues().warnIfUndefined(client.id);
         }
     }
 

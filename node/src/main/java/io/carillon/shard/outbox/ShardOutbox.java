@@ -127,6 +127,7 @@ public final class ShardOutbox {
     private void advance() {
         Runnable progress = onProgress;
         if (progress == null
+                || shard.clock().timersPaused()
                 || head == durableEnd
                 || unanswered > 0
                 || !shard.publisher().get().isInSync()

@@ -74,6 +74,18 @@ public final class Rejections {
         return via != null && (via.startsWith(UNSTORED) || via.startsWith(DROPPED));
     }
 
+    /**
+     * A row of the same kind as the stored one that is named {@code via}, which rejects only this
+     * message.
+     */
+    public static Received renumbered(String via, PublishSequence sequence) {
+        PublishSource source = source(sequence, via.substring(0, via.lastIndexOf('/')));
+        return new Received(
+                source.session(),
+                source.via(),
+                new TakenNumbers(end(sequence), 0).without(sequence.number()));
+    }
+
     /** To be called before a message is placed, while its record may still be closed. */
     public void prepare() {
         if (invalid || unflushed.size() > UNFLUSHED_MAX) {
@@ -111,8 +123,12 @@ public final class Rejections {
                                     Keys.origin(shard.number(), source.session(), source.via()));
             row = value == null ? TakenNumbers.NONE : Rows.decodeOrigin(value).taken();
         }
-        long end = (sequence.number() / Long.SIZE + 1) * Long.SIZE;
+        long end = end(sequence);
         return row.newest() == end ? row : new TakenNumbers(end, 0);
+    }
+
+    private static long end(PublishSequence sequence) {
+        return (sequence.number() / Long.SIZE + 1) * Long.SIZE;
     }
 
     private static PublishSource source(PublishSequence sequence, String kind) {

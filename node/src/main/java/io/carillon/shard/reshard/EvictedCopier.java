@@ -109,7 +109,8 @@ final class EvictedCopier {
         shards.values().forEach(NewShard::writePage);
     }
 
-    private void copy(EvictedRow row) {
+    private void copy(EvictedRow stored) {
+        EvictedRow row = stored.shifted(sessions.extensionMillis(stored.session()));
         List<Subscription> subscriptions = broadcasts.subscriptions(row);
         shards.computeIfAbsent(sessions.shardOf(row.session().clientId()), NewShard::new)
                 .add(broadcasts.catchUp(row, subscriptions), subscriptions);

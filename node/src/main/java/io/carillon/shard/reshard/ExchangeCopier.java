@@ -11,6 +11,7 @@ import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies open QoS 2 exchanges, and the deduplication rows that keep their retransmissions, and
@@ -72,7 +73,7 @@ final class ExchangeCopier {
     }
 
     /** That shard knows whether the message was queued, and forwards it if it has no member. */
-    private SelectedMember relocate(SelectedMember member) {
+    SelectedMember relocate(SelectedMember member) {
         return member instanceof SelectedMember.InShard(String filter, int shard)
                 ? new SelectedMember.InShard(filter, shard % shards)
                 : member;
@@ -93,19 +94,21 @@ final class ExchangeCopier {
             // This shard's snapshot may be newer than the publisher's.
             raiseLastNumber(origin, row.taken().newest());
         }
+        putOrigin(oldShard, origin, Keys.originViaOf(key), row);
+    }
+
+    /** Writes a deduplication row to each successor of an old shard. */
+    void putOrigin(int oldShard, long origin, @Nullable String via, DeduplicationRow row) {
         for (int shard = oldShard % divisor; shard < shards; shard += divisor) {
-            byte[] newKey = Keys.origin(shard, origin, Keys.originViaOf(key));
+            byte[] newKey = Keys.origin(shard, origin, via);
             byte[] other = target.get(Spaces.ORIGINS, newKey);
             target.put(
                     Spaces.ORIGINS,
                     newKey,
                     other == null
-                            ? value
+                            ? Rows.encode(row)
                             : Rows.encode(
-                                    union(
-                                            row,
-                                            Rows.decodeOrigin(other),
-                                            Rejections.owns(Keys.originViaOf(key)))));
+                                    union(row, Rows.decodeOrigin(other), Rejections.owns(via))));
         }
     }
 

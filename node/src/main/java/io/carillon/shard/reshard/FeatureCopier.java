@@ -8,13 +8,13 @@ import io.carillon.shard.outbox.DelayedId;
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
-import io.carillon.shard.will.Wills;
+import java.nio.ByteBuffer;
 
 /**
  * Moves the rows of {@link FeatureKeys} to the shards of their owners, renumbered in the order of
  * reading.
  */
-record FeatureCopier(BufferedStore target, SessionCopier sessions) {
+record FeatureCopier(BufferedStore target, SessionCopier sessions, OutboxDeduplication outbox) {
     void copyDelayed(byte[] key, byte[] value) {
         PendingMessage row = PendingMessage.decode(value);
         FeatureKeys keys = keysOf(row.owner());
@@ -28,17 +28,16 @@ record FeatureCopier(BufferedStore target, SessionCopier sessions) {
         count(keys.key(FeatureKeys.DELAYED_USER, row.owner()), row);
     }
 
-    /** A batch that was being published during the backup may be delivered twice. */
-    void copyOutbox(byte[] value) {
+    void copyOutbox(byte[] key, byte[] value) {
         PendingMessage row = PendingMessage.decode(value);
         FeatureKeys keys = keysOf(row.owner());
         long position = increment(keys.key(FeatureKeys.OUTBOX_END)) - 1;
-        long origin = Wills.originOf(~keys.shard(), -1);
+        long oldPosition = ByteBuffer.wrap(FeatureKeys.restOf(key)).getLong();
         target.batch()
                 .put(
                         Spaces.COUNTERS,
                         keys.key(FeatureKeys.OUTBOX, Keys.of(position)),
-                        row.withOrigin(origin).encode());
+                        outbox.renumber(row, oldPosition + 1, position + 1).encode());
     }
 
     /** The first leader reports these clients as disconnected. */

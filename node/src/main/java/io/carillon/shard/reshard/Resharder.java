@@ -4,6 +4,7 @@ import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.metadata.store.MetadataResharder;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
@@ -40,6 +41,7 @@ public final class Resharder {
                     SessionCopier.NUMBERS,
                     QueueCopier.BLOCKS,
                     ExchangeCopier.PUBLISHERS,
+                    OutboxDeduplication.RENUMBERED,
                     EvictedCopier.EVICTED,
                     BroadcastCopier.LOADED,
                     BroadcastCopier.PROGRESS,
@@ -47,7 +49,7 @@ public final class Resharder {
 
     private static final int KEY_BYTES_SHOWN = 32;
 
-    /** The rows of each old shard, in any order; read twice. */
+    /** The rows of each old shard, in any order; read several times. */
     public interface Source {
         int shards();
 
@@ -59,8 +61,9 @@ public final class Resharder {
      *
      * @param sessions persistent ones, with the queues of sinks and bridges
      * @param inHeap sessions and wills that are not evicted
+     * @param expired sessions that have expired since the backup
      */
-    public record Result(long sessions, long inHeap, long retainedMessages) {}
+    public record Result(long sessions, long inHeap, long retainedMessages, long expired) {}
 
     private interface Pass {
         void row(int shard, RowKind kind, byte[] key, byte[] value);
@@ -74,6 +77,7 @@ public final class Resharder {
     private final EvictedCopier evicted;
     private final MetadataResharder metadata;
     private final FeatureCopier features;
+    private final OutboxDeduplication outbox;
     private final Totals[] retained;
 
     private Resharder(
@@ -81,15 +85,16 @@ public final class Resharder {
             BufferedStore scratch,
             int oldShards,
             int shards,
-            boolean qos0WhileOffline) {
+            RestoreOptions options) {
         this.target = target;
-        sessions = new SessionCopier(target, scratch, shards);
+        sessions = new SessionCopier(target, scratch, shards, options);
         queues = new QueueCopier(target, scratch, shards);
         exchanges = new ExchangeCopier(target, scratch, sessions, oldShards, shards);
-        broadcasts = new BroadcastCopier(target, scratch, queues, qos0WhileOffline);
+        broadcasts = new BroadcastCopier(target, scratch, queues, options.qos0WhileOffline());
         evicted = new EvictedCopier(target, scratch, sessions, broadcasts, oldShards);
-        metadata = new MetadataResharder(shards, sessions::shardOf);
-        features = new FeatureCopier(target, sessions);
+        metadata = new MetadataResharder(shards, sessions::shardOf, options.omitted());
+        outbox = new OutboxDeduplication(target, scratch, exchanges);
+        features = new FeatureCopier(target, sessions, outbox);
         retained = new Totals[shards];
         Arrays.fill(retained, Totals.NONE);
     }
@@ -101,14 +106,17 @@ public final class Resharder {
      * @throws StorageException if a row is unknown or unreadable; the target is incomplete then
      */
     public static Result copy(
-            Source source, Store target, int shards, boolean qos0WhileOffline, Store scratch)
+            Source source, Store target, int shards, RestoreOptions options, Store scratch)
             throws IOException {
         try (BufferedStore rows = new BufferedStore(target);
                 BufferedStore mappings = new BufferedStore(scratch)) {
-            Resharder resharder =
-                    new Resharder(rows, mappings, source.shards(), shards, qos0WhileOffline);
+            Resharder resharder = new Resharder(rows, mappings, source.shards(), shards, options);
             run(source, resharder::firstPass);
+            mappings.flush();
             run(source, resharder::secondPass);
+            if (shards % source.shards() != 0 && resharder.outbox.hasMessagesInFlight()) {
+                run(source, resharder::mergePass);
+            }
             Result result = resharder.finish();
             rows.flush();
             target.sync();
@@ -146,7 +154,7 @@ public final class Resharder {
             case INBOUND -> exchanges.rememberPublisher(key);
             case RETAINED -> copyRetained(Rows.decodeRetained(value));
             case DELAYED -> features.copyDelayed(key, value);
-            case OUTBOX -> features.copyOutbox(value);
+            case OUTBOX -> features.copyOutbox(key, value);
             case PRESENCE -> features.copyPresence(value);
             case METADATA -> metadata.add(key, value, target.batch());
             case UNKNOWN ->
@@ -170,8 +178,22 @@ public final class Resharder {
             case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
             case LOAN -> copySessionFeature(key, LoanRow.decode(value).encode());
             case GAP -> copySessionFeature(key, QueueGap.decode(value).encode());
-            case ORIGIN -> exchanges.copyOrigin(shard, key, value);
+            case ORIGIN -> {
+                exchanges.copyOrigin(shard, key, value);
+                outbox.copyOrigin(shard, key, value);
+            }
             default -> {} // copied in the first pass
+        }
+    }
+
+    private void mergePass(int shard, RowKind kind, byte[] key, byte[] value) {
+        if (kind == RowKind.SUBSCRIPTION) {
+            TopicFilter filter = Rows.decodeSubscription(Keys.filterOf(key), value).filter();
+            withNewKey(
+                    key,
+                    value,
+                    (newKey, _) ->
+                            outbox.keepOwed(shard, ByteBuffer.wrap(newKey).getShort(), filter));
         }
     }
 
@@ -219,6 +241,7 @@ public final class Resharder {
         return new Result(
                 sessions.finish(),
                 sessions.inHeap(),
-                Arrays.stream(retained).mapToLong(Totals::messages).sum());
+                Arrays.stream(retained).mapToLong(Totals::messages).sum(),
+                sessions.expired());
     }
 }

@@ -20,10 +20,13 @@ final class SessionCopier {
     private final BufferedStore target;
     private final BufferedStore scratch;
     private final long[] counts;
+    private final RestoreOptions options;
+    private long expired;
     private long persistent;
     private long inHeap;
 
-    SessionCopier(BufferedStore target, BufferedStore scratch, int shards) {
+    SessionCopier(BufferedStore target, BufferedStore scratch, int shards, RestoreOptions options) {
+        this.options = options;
         this.target = target;
         this.scratch = scratch;
         this.counts = new long[shards];
@@ -34,6 +37,10 @@ final class SessionCopier {
         if (old.durable()
                 || old.hasWill()) { // other rows only fence connections to the old cluster
             SessionRow row = relocate(oldShard, old);
+            long extension = extensionMillis(row);
+            if (extension > 0) {
+                row = row.detached(row.detachedAtMillis() + extension, row.sentSeq());
+            }
             target.batch().put(Spaces.SESSIONS, Keys.of(row.session()), Rows.encode(row));
             inHeap++;
         }
@@ -75,6 +82,22 @@ final class SessionCopier {
         }
         persistent += old.durable() ? 1 : 0;
         return row;
+    }
+
+    /** By how much the session's expiry moves. Counts the session if it stays expired. */
+    long extensionMillis(SessionRow row) {
+        if (!row.durable() || row.expirySeconds() == 0 || row.expiresAtMillis() == Long.MAX_VALUE) {
+            return 0;
+        }
+        if (options.renewSessions()) {
+            return Math.max(0, options.nowMillis() - row.detachedAtMillis());
+        }
+        expired += row.expiresAtMillis() <= options.nowMillis() ? 1 : 0;
+        return 0;
+    }
+
+    long expired() {
+        return expired;
     }
 
     long inHeap() {

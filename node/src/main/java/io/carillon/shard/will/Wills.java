@@ -55,6 +55,13 @@ public final class Wills {
             return;
         }
         due(row);
+        if (shard.clock().timersPaused()) {
+            // Restored wills stay stored for a normal start; those of the rehearsal would pile up.
+            if (row.attachment() >= shard.journal().firstAttachment()) {
+                forget(row);
+            }
+            return;
+        }
         ShardRouter router = shard.publisher().get();
         if (router.obstacle(will.message().topic(), will.retain()) != null
                 || will.qos() == QoS.EXACTLY_ONCE && !router.isInSync()) {

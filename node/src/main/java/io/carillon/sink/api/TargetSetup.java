@@ -13,8 +13,10 @@ import java.util.Optional;
  * What a target is opened with.
  *
  * @param queueId under which it keeps the position
+ * @param probeOnly whether nothing is ever committed, not even a position
  */
-public record TargetSetup(String sink, String queueId, SinkLogin login, long timeoutMillis) {
+public record TargetSetup(
+        String sink, String queueId, SinkLogin login, long timeoutMillis, boolean probeOnly) {
 
     /** The password as it is now. Blocks on the disk. */
     public Optional<String> password() throws IOException {

@@ -8,8 +8,10 @@ import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes messages into a table, exactly once. One statement inserts a batch and moves the position,
@@ -35,7 +37,7 @@ public final class PostgresTarget implements SinkTarget {
             }
             this.insert = new BatchInsert(tables, TableLayout.load(database, tables, setup));
             createIfMissing(tables.positions(), tables.createPositions());
-            this.position = readPosition();
+            this.position = setup.probeOnly() ? new Position(0, 0) : readPosition();
         } catch (SQLException e) {
             throw new IOException(errors.describe(e), e);
         }
@@ -119,13 +121,25 @@ public final class PostgresTarget implements SinkTarget {
         Object[] parameters = insert.parameters(messages, setup.queueId(), position);
         try {
             List<List<String>> moved =
-                    commit
-                            ? database.commit(insert.sql(), parameters)
-                            : database.dryRun(insert.sql(), parameters);
+                    commit ? database.commit(insert.sql(), parameters) : dryRun(parameters);
             return moved.getFirst().getFirst().equals("1");
         } catch (SQLException e) {
             throw errors.refusal(e, messages, insert.layout());
         }
+    }
+
+    /** Without a stored position, the transaction that is rolled back supplies one. */
+    private List<List<String>> dryRun(Object[] parameters) throws SQLException {
+        if (!setup.probeOnly()) {
+            return database.dryRun(insert.sql(), parameters);
+        }
+        String start =
+                "INSERT INTO %s (queue, sink, next, checksum) VALUES (?, ?, 0, 0) ON CONFLICT (queue) DO UPDATE SET next = 0, checksum = 0; "
+                        .formatted(tables.positions());
+        return database.dryRun(
+                start + insert.sql(),
+                Stream.concat(Stream.of(setup.queueId(), setup.sink()), Arrays.stream(parameters))
+                        .toArray());
     }
 
     /** True if the table has changed. */

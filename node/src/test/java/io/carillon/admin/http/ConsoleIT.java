@@ -49,7 +49,6 @@ final class ConsoleIT {
                     Map.of("POSTGRES_URL", url, "POSTGRES_PASSWORD", PostgresServer.PASSWORD));
             postgres.awaitRows(
                     "SELECT topic, convert_from(payload, 'UTF8') FROM mqtt_messages ORDER BY topic",
-                    "carillon/test|{\"test\": true}",
                     "devices/press-1/celsius|61.5");
         }
     }

@@ -13,6 +13,11 @@ public interface TimeOfDay extends InstantSource {
         return millis();
     }
 
+    /** True if timers must not fire, as in the rehearsal of a restore. */
+    default boolean timersPaused() {
+        return false;
+    }
+
     /** True if a deadline has passed for sure: what it ends may be deleted. */
     default boolean hasPassed(long deadlineMillis) {
         return deadlineMillis <= earliestMillis();

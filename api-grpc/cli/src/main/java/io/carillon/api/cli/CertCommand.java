@@ -3,10 +3,15 @@ package io.carillon.api.cli;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
+import io.carillon.api.v1.InspectionServiceGrpc;
+import io.carillon.api.v1.ListEndpointsRequest;
+import io.carillon.api.v1.ListEndpointsResponse;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
+import io.carillon.api.v1.NodeCertificate;
 import io.carillon.api.v1.ReloadCertificatesRequest;
 import io.carillon.api.v1.ReloadCertificatesResponse;
 import io.carillon.api.v1.ReloadedListener;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -19,6 +24,27 @@ final class CertCommand {
     private static final int FAILED = 1;
 
     @ParentCommand Carillonctl ctl;
+
+    @Command(description = "Lists the loaded certificates of all nodes by expiry.")
+    void list() {
+        ListEndpointsResponse found =
+                InspectionServiceGrpc.newBlockingStub(ctl.calls())
+                        .listEndpoints(ListEndpointsRequest.getDefaultInstance());
+        Table table =
+                new Table(
+                        "NODE", "!SECTION", "USE", "SUBJECT", "+ISSUER", "+NAMES", "!VALID UNTIL");
+        for (NodeCertificate each : found.getCertificatesList()) {
+            table.row(
+                    each.getNode(),
+                    each.getSection(),
+                    each.getUse().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    each.getSubject(),
+                    each.getIssuer(),
+                    String.join(", ", each.getNamesList()),
+                    Texts.time(each.getValidUntil()));
+        }
+        ctl.out().show(new Listing().whole(ctl, found), table);
+    }
 
     @Command(description = "Reloads all certificates; connections stay open.")
     int reload(

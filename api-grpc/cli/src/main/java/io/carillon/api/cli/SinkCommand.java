@@ -146,7 +146,7 @@ final class SinkCommand extends ConnectorCommand {
 
     @Command(
             description =
-                    "Writes a test message to the target and shows the response. The message is not removed afterwards.")
+                    "Writes a test message to the target and shows the response. The message stays there unless you use --roll-back.")
     void test(
             @Parameters(paramLabel = "SINK") String name,
             @Option(
@@ -160,10 +160,15 @@ final class SinkCommand extends ConnectorCommand {
                             paramLabel = "TEXT",
                             defaultValue = "{}",
                             description = "Message payload (default: ${DEFAULT-VALUE}).")
-                    String payload) {
+                    String payload,
+            @Option(
+                            names = "--roll-back",
+                            description = "Roll the write back in PostgreSQL or Kafka.")
+                    boolean rollBack) {
         TestSinkResponse said =
                 stub().testSink(
                                 TestSinkRequest.newBuilder()
+                                        .setRollBack(rollBack)
                                         .setName(name)
                                         .setTopic(topic)
                                         .setPayload(ByteString.copyFromUtf8(payload))

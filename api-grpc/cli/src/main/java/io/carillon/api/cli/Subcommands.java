@@ -39,6 +39,7 @@ final class Subcommands {
         ALL.put("config", ConfigCommand::new);
         ALL.put("log", LogCommand::new);
         ALL.put("cert", CertCommand::new);
+        ALL.put("audit", AuditCommand::new);
         ALL.put("acl", AclCommand::new);
         ALL.put("group", GroupCommand::new);
         ALL.put("access", AccessCommand::new);

@@ -1,0 +1,131 @@
+package io.carillon.shard.reshard;
+
+import io.carillon.bytes.FieldReader;
+import io.carillon.bytes.FieldWriter;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.DeduplicationRow;
+import io.carillon.record.PendingMessage;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.Rows;
+import io.carillon.record.ShardRecord;
+import io.carillon.record.TakenNumbers;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.queue.Rejections;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Space;
+import io.carillon.topic.FilterMatcher;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries over who already has each outbox message. Restored messages get new positions, and those
+ * of several outboxes interleave, so each becomes a source of its own.
+ */
+final class OutboxDeduplication {
+    /** Scratch: old origin, old number → new number and topic. */
+    static final Space RENUMBERED = new Space("outbox");
+
+    /** A message that was being published, and the old shards that had it. */
+    private record InFlight(Topic topic, BitSet shards) {}
+
+    private final BufferedStore target;
+    private final BufferedStore scratch;
+    private final ExchangeCopier exchanges;
+
+    /** By new origin; about one batch for each old shard. */
+    private final Map<Long, InFlight> inFlight = new HashMap<>();
+
+    OutboxDeduplication(BufferedStore target, BufferedStore scratch, ExchangeCopier exchanges) {
+        this.target = target;
+        this.scratch = scratch;
+        this.exchanges = exchanges;
+    }
+
+    /** Returns the message under its new origin. */
+    PendingMessage renumber(PendingMessage row, long oldNumber, long number) {
+        scratch.put(
+                RENUMBERED,
+                Keys.of(row.origin(), oldNumber),
+                new FieldWriter(64)
+                        .putNumber(number)
+                        .putText(row.message().topic().name())
+                        .toBytes());
+        return row.withOrigin(PublishSequence.source(row.origin(), oldNumber))
+                .withPicks(row.picks().stream().map(exchanges::relocate).toList());
+    }
+
+    /** Splits a deduplication row by message. All messages must be renumbered and flushed. */
+    void copyOrigin(int oldShard, byte[] key, byte[] value) {
+        long origin = Keys.originOf(key);
+        DeduplicationRow row = Rows.decodeOrigin(value);
+        scratch.scan(
+                RENUMBERED,
+                Keys.of(origin, 0),
+                Keys.of(origin, row.taken().newest() + 1),
+                (old, message) ->
+                        copy(
+                                oldShard,
+                                Keys.originViaOf(key),
+                                row,
+                                new PublishSequence(
+                                        origin, ByteBuffer.wrap(old).getLong(Long.BYTES), true),
+                                new FieldReader(
+                                        message,
+                                        () -> new IllegalStateException("corrupt scratch row"))));
+    }
+
+    private void copy(
+            int oldShard,
+            @Nullable String via,
+            DeduplicationRow row,
+            PublishSequence old,
+            FieldReader message) {
+        long origin = PublishSequence.source(old.session(), old.number());
+        long number = message.getNumber();
+        boolean isRejection =
+                via != null
+                        && !via.equals(DeduplicationTable.RETAINED)
+                        && !via.startsWith("$share/");
+        // A row of rejections lists them as its missing numbers.
+        if (row.taken().has(old.number()) == isRejection) {
+            return;
+        }
+        ShardRecord.Received copy =
+                via != null && isRejection
+                        ? Rejections.renumbered(via, new PublishSequence(origin, number, true))
+                        : new ShardRecord.Received(origin, via, TakenNumbers.NONE.upTo(number));
+        exchanges.putOrigin(
+                oldShard, origin, copy.via(), new DeduplicationRow(copy.taken(), row.atMillis()));
+        if (via == null) {
+            inFlight.computeIfAbsent(
+                            origin, _ -> new InFlight(Topic.of(message.getText()), new BitSet()))
+                    .shards()
+                    .set(oldShard);
+        }
+    }
+
+    boolean hasMessagesInFlight() {
+        return !inFlight.isEmpty();
+    }
+
+    /**
+     * Where shards merge, a subscriber must not lose a message because its new neighbors had it.
+     */
+    void keepOwed(int oldShard, int shard, TopicFilter filter) {
+        if (filter.isShared()) {
+            return;
+        }
+        FilterMatcher matcher = new FilterMatcher(filter);
+        inFlight.forEach(
+                (origin, message) -> {
+                    if (!message.shards().get(oldShard) && matcher.matches(message.topic())) {
+                        target.batch().delete(Spaces.ORIGINS, Keys.origin(shard, origin, null));
+                    }
+                });
+    }
+}
