@@ -121,6 +121,8 @@ function managementRequests(plant) {
     GroupService_GetGroup: kept,
     GroupService_PutGroup: kept,
     GroupService_DeleteGroup: { ...kept, dryRun: true },
+    OwnerService_GetOwners: { section: 'users', names: ['rest'] },
+    OwnerService_SetOwner: { section: 'users', names: ['rest'], owner: 'git' },
     get_acl_check: REQUESTS.AclService_CheckAcl,
   };
 }
@@ -145,6 +147,10 @@ export async function checkDocument(plant) {
     await plant.call('MessageService/Publish', { topic: '$delayed/3600/api/later', qos: 1 });
     REQUESTS[operation] = { id: (await plant.call('DelayedService/ListDelayed')).messages.at(-1).id };
   }
+
+  const { id: change } = await plant.call('HistoryService/BeginChange');
+  REQUESTS.post_changes_id_undo = { id: change };
+  REQUESTS.HistoryService_UndoChange = { id: change };
 
   const { paths, components } = await (await plant.fetch('/api/v1/openapi.json')).json();
   // A field that the document lacks is a fault, too.

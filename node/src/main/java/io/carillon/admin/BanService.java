@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.undo.BanResource;
 import io.carillon.api.Refused;
 import io.carillon.api.between.TakeBan;
 import io.carillon.api.server.NodeFanOut;
@@ -109,6 +110,7 @@ public final class BanService extends BanServiceImplBase {
 
     private static List<String> apply(Bans bans, TakeBan change) throws Refused {
         Ban ban = parse(change.getBan(), change.getNowMillis());
+        BanResource.record(bans, ban, change.getLift());
         if (!change.getLift()) {
             return MetadataCalls.await(bans.add(ban));
         }

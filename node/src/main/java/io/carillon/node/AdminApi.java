@@ -36,6 +36,8 @@ import io.carillon.admin.trace.Traces;
 import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
+import io.carillon.admin.undo.BanResource;
+import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.admin.user.AccessAdmin;
 import io.carillon.api.access.Audit;
 import io.carillon.api.access.RevokedUsers;
@@ -138,7 +140,14 @@ record AdminApi(
         Handlers handlers = handlers(history);
         registerInspection(handlers, parts);
         NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
-        AdminServer server = serveGrpc(control, handlers);
+        ChangeHistory changes =
+                parts.add(
+                        "change history",
+                        new ChangeHistory(
+                                core.metadata(),
+                                core.time(),
+                                java.time.Duration.ofDays(7).toMillis()));
+        AdminServer server = serveGrpc(control, handlers, changes);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
         core.metadata()
                 .watch(
@@ -176,7 +185,8 @@ record AdminApi(
         certificates.watch("admin.tls", files, server::reloadCertificates);
     }
 
-    private AdminServer serveGrpc(NodeControl control, Handlers handlers) throws StartException {
+    private AdminServer serveGrpc(NodeControl control, Handlers handlers, ChangeHistory changes)
+            throws StartException {
         AdminConfig admin = config().admin();
         try {
             return AdminServer.start(
@@ -186,7 +196,7 @@ record AdminApi(
                             new StoredTokens(core.metadata(), core.time()),
                             revokedUsers()),
                     control,
-                    services(new NodeFanOut(control), handlers),
+                    services(new NodeFanOut(control), handlers, changes),
                     counts,
                     new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
@@ -225,12 +235,13 @@ record AdminApi(
     }
 
     /** The gRPC services that are implemented in this module. */
-    private List<BindableService> services(NodeFanOut nodes, Handlers handlers) {
+    private List<BindableService> services(
+            NodeFanOut nodes, Handlers handlers, ChangeHistory changes) {
         List<BindableService> services = new ArrayList<>();
-        services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
+        services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time(), changes));
         services.add(
                 new TokenService(
-                        core.metadata(),
+                        changes.store(),
                         core.time(),
                         core.access().passwords().global()::isInFile));
         services.add(new BanService(core.bans(), nodes));
@@ -256,8 +267,9 @@ record AdminApi(
                                 access.passwords().globalFile(),
                                 connections.admin(),
                                 core.shards())
-                        .install(handlers, nodes));
-        return services;
+                        .install(handlers, nodes, changes));
+        changes.register(new BanResource(core.bans(), core.time()));
+        return changes.record(services);
     }
 
     private void describeAccessFiles(NodeDescription.Builder node) {

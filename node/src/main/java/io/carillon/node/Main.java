@@ -48,7 +48,7 @@ public final class Main {
         ReloadSignal hangup = new ReloadSignal();
         ConfigReader reader = ConfigReader.ofProcess();
         switch (Startup.of(List.of(arguments), reader, System.out, System.err)) {
-            case Startup.Exit(int status) -> System.exit(status);
+            case Startup.Exit(int status) -> exitAfterOutput(status);
             case Startup.RecoverAlone(CarillonConfig config, List<String> gone, boolean yes) ->
                     onData(
                             () -> new LoneRecovery(config, gone, System.out).run(yes),
@@ -70,7 +70,7 @@ public final class Main {
             case Startup.Check(CarillonConfig config) -> {
                 // The readers log what they load, which is of no interest here.
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
-                System.exit(FileCheck.run(config, System.out, System.err));
+                exitAfterOutput(FileCheck.run(config, System.out, System.err));
             }
             case Startup.Run(EffectiveConfig effective) -> run(effective, hangup);
             case Startup.Refused(String cause) -> {
@@ -80,6 +80,14 @@ public final class Main {
                 System.exit(1);
             }
         }
+    }
+
+    private static void exitAfterOutput(int status) {
+        if (status == 0 && System.out.checkError()) {
+            System.err.println("carillon: cannot write to standard output; check the disk or pipe");
+            System.exit(1);
+        }
+        System.exit(status);
     }
 
     /** A command on the data of a stopped node; returns the exit status. */

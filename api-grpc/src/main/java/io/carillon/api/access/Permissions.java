@@ -5,6 +5,7 @@ import static io.carillon.api.access.Role.OPERATE;
 import static io.carillon.api.access.Role.READ;
 
 import io.carillon.api.v1.AclServiceGrpc;
+import io.carillon.api.v1.ApplyServiceGrpc;
 import io.carillon.api.v1.BackupServiceGrpc;
 import io.carillon.api.v1.BanServiceGrpc;
 import io.carillon.api.v1.BridgeServiceGrpc;
@@ -16,6 +17,7 @@ import io.carillon.api.v1.DeadLetterServiceGrpc;
 import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
+import io.carillon.api.v1.HistoryServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.InspectionServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
@@ -26,6 +28,7 @@ import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
+import io.carillon.api.v1.OwnerServiceGrpc;
 import io.carillon.api.v1.RebalanceServiceGrpc;
 import io.carillon.api.v1.RevocationServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
@@ -82,6 +85,7 @@ public final class Permissions {
                 AclServiceGrpc.getGetAccessSettingsMethod(),
                 GroupServiceGrpc.getListGroupsMethod(),
                 GroupServiceGrpc.getGetGroupMethod(),
+                OwnerServiceGrpc.getGetOwnersMethod(),
                 UserServiceGrpc.getGetUserMethod(),
                 BanServiceGrpc.getListBansMethod(),
                 RevocationServiceGrpc.getListRevocationsMethod(),
@@ -168,6 +172,11 @@ public final class Permissions {
                 AclServiceGrpc.getUpdateAccessSettingsMethod(),
                 GroupServiceGrpc.getPutGroupMethod(),
                 GroupServiceGrpc.getDeleteGroupMethod(),
+                OwnerServiceGrpc.getSetOwnerMethod(),
+                ApplyServiceGrpc.getApplyUsersMethod(),
+                HistoryServiceGrpc.getListChangesMethod(),
+                HistoryServiceGrpc.getBeginChangeMethod(),
+                HistoryServiceGrpc.getUndoChangeMethod(),
                 UserServiceGrpc.getCreateUserMethod(),
                 UserServiceGrpc.getPutUserMethod(),
                 UserServiceGrpc.getUpdateUserMethod(),

@@ -70,6 +70,8 @@ final class PlainRoutes {
                     query(GET, "groups/{name}", "GroupService/GetGroup"),
                     body(PUT, "groups/{name}", "GroupService/PutGroup"),
                     query(DELETE, "groups/{name}", "GroupService/DeleteGroup"),
+                    query(GET, "changes", "HistoryService/ListChanges"),
+                    query(POST, "changes/{id}/undo", "HistoryService/UndoChange"),
                     query(GET, "acl", "AclService/GetAcl"),
                     body(PUT, "acl", "AclService/PutAcl"),
                     query(GET, "acl-check", "AclService/CheckAcl"),

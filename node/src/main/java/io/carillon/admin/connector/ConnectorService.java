@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.undo.ChangeHistory;
+import io.carillon.admin.undo.Section;
 import io.carillon.api.Refused;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
@@ -48,14 +50,24 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
     private final InstantSource clock;
 
     public ConnectorService(
-            Connectors connectors, Bridges running, NodeFanOut nodes, InstantSource clock) {
-        this.store = connectors.store();
+            Connectors connectors,
+            Bridges running,
+            NodeFanOut nodes,
+            InstantSource clock,
+            ChangeHistory history) {
+        this.store = history.store();
         this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes);
         this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes);
         this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes);
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;
+        history.register(new DefinitionResource(Section.SINKS, connectors.sinks(), sinks, store));
+        history.register(
+                new DefinitionResource(Section.BRIDGES, connectors.bridges(), bridges, store));
+        history.register(
+                new DefinitionResource(
+                        Section.WORK_QUEUES, connectors.workQueues(), workQueues, store));
     }
 
     @Override

@@ -102,6 +102,14 @@ final class DefinitionEditor<C> {
                 changedKeys(stored == null ? Map.of() : stored.settings(), next.settings());
         ConnectorChange.Builder change =
                 ConnectorChange.newBuilder().setCreated(row.isEmpty()).addAllChangedKeys(changed);
+        if (stored != null) {
+            change.addAllWarnings(BacklogWarnings.of(stored, next, queues));
+        }
+        if (request.getKeepBacklog() && change.getWarningsCount() > 0) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    change.getWarnings(0) + "; let it drain, or update it without --keep-backlog");
+        }
         long revision = revision(row);
         if (!request.getDryRun() && !changed.isEmpty()) {
             MetadataStore.Commit commit =

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Verifies API tokens against this node's copy of the store. */
 @AnyThread
 public final class StoredTokens implements ApiTokens {
-    static final MetadataTable TABLE = MetadataTable.global("api-tokens");
+    public static final MetadataTable TABLE = MetadataTable.global("api-tokens");
     static final int FORMAT = 1;
 
     private final MetadataStore store;
@@ -88,7 +88,7 @@ public final class StoredTokens implements ApiTokens {
     }
 
     /** An unreadable row matches no secret, but can be listed and revoked. */
-    static StoredToken decode(MetadataRow row) {
+    public static StoredToken decode(MetadataRow row) {
         try {
             StoredToken stored = StoredToken.parseFrom(row.value());
             boolean valid =

@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.api.Refused;
 import io.carillon.api.between.CountUserSessions;
 import io.carillon.api.between.PreviewAccess;
@@ -30,7 +31,8 @@ public record AccessAdmin(
         ConnectionAdmin connections,
         Shards shards) {
     /** Registers the handlers and returns the services. */
-    public List<BindableService> install(Handlers handlers, NodeFanOut nodes) {
+    public List<BindableService> install(
+            Handlers handlers, NodeFanOut nodes, ChangeHistory history) {
         new UserAnswers(passwordFile).register(handlers);
         new AclAnswers(nodes.self(), access, stored, acls.files(), config.listeners().keySet())
                 .register(handlers);
@@ -41,11 +43,11 @@ public record AccessAdmin(
         handlers.on(CountUserSessions.class, owners::count);
         handlers.on(PurgeUser.class, purge::handle);
         DryRuns dryRuns = new DryRuns(nodes);
-        GlobalRows rows = new GlobalRows(stored.store(), dryRuns);
+        GlobalRows rows = new GlobalRows(history.store(), dryRuns);
         UserChanges users =
                 new UserChanges(
                         new UserRepository(
-                                stored.store(),
+                                history.store(),
                                 passwordFile,
                                 new NodeFiles(nodes),
                                 new NewNames(
@@ -55,7 +57,13 @@ public record AccessAdmin(
                                         config.admin().users()),
                                 InstantSource.system()),
                         dryRuns);
+        history.register(new UserResource(users.users()));
+        history.register(new FileUserResource(users.users()));
+        history.register(new RulesResource(history.store(), true));
+        history.register(new RulesResource(history.store(), false));
+        history.register(new SettingsResource(history.store()));
         return List.of(
+                new ApplyApi(users.users(), dryRuns),
                 new UserApi(nodes, users),
                 new RevocationApi(stored.store(), users.users(), purge),
                 new GroupApi(rows),

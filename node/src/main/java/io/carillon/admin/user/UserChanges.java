@@ -37,6 +37,29 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
     }
 
     PutUserResponse put(PutUserRequest request, boolean createOnly) throws Refused {
+
+        NewPassword secret = NewPassword.generate();
+        AtomicBoolean generated = new AtomicBoolean();
+        PutUserResponse.Builder done =
+                change(
+                        request.getName(),
+                        request.getDryRun(),
+                        before -> {
+                            if (createOnly && before.exists()) {
+                                throw UserChecks.exists(before.name());
+                            }
+                            UserSnapshot next = replace(before, request);
+                            generated.set(request.getGenerateSecret() && before.hashes().isEmpty());
+                            return generated.get()
+                                    ? next.withPassword(secret, request.getScram())
+                                    : next;
+                        });
+        return done.setSecret(generated.get() && !request.getDryRun() ? secret.secret() : "")
+                .build();
+    }
+
+    /** The user as the request defines it, but without a generated secret. */
+    static UserSnapshot replace(UserSnapshot before, PutUserRequest request) throws Refused {
         if (Stream.of(
                                 !request.getPassword().isEmpty(),
                                 request.getGenerateSecret(),
@@ -48,34 +71,18 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                     "give only one of password, generateSecret and passwordHashes");
         }
         List<RuleSpec> rules = RuleMessages.parse(request.getRulesList(), false);
-        NewPassword secret = NewPassword.generate();
-        AtomicBoolean generated = new AtomicBoolean();
-        PutUserResponse.Builder done =
-                change(
-                        request.getName(),
-                        request.getDryRun(),
-                        before -> {
-                            if (createOnly && before.exists()) {
-                                throw UserChecks.exists(before.name());
-                            }
-                            if (request.hasIfRevision()) {
-                                UserChecks.revision(request.getIfRevision(), before.revision());
-                            }
-                            UserSnapshot next =
-                                    before.with(
-                                            before.row()
-                                                    .withProfile(
-                                                            request.getGroupsList(),
-                                                            request.getDisabled(),
-                                                            request.getDescription())
-                                                    .withRules(rules));
-                            generated.set(request.getGenerateSecret() && before.hashes().isEmpty());
-                            return generated.get()
-                                    ? next.withPassword(secret, request.getScram())
-                                    : withGivenPassword(next, request);
-                        });
-        return done.setSecret(generated.get() && !request.getDryRun() ? secret.secret() : "")
-                .build();
+        if (request.hasIfRevision()) {
+            UserChecks.revision(request.getIfRevision(), before.revision());
+        }
+        return withGivenPassword(
+                before.with(
+                        before.row()
+                                .withProfile(
+                                        request.getGroupsList(),
+                                        request.getDisabled(),
+                                        request.getDescription())
+                                .withRules(rules)),
+                request);
     }
 
     private static UserSnapshot withGivenPassword(UserSnapshot user, PutUserRequest request)
@@ -251,6 +258,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
         }
         // The file first: without its row, a disabled user of the file would be enabled.
         if (inFile) {
+            new FileUserResource(users).record(name, List.of());
             lagging =
                     Conflicts.retry(() -> users.editFile(name, users.fileHashes(name), List.of()));
         }

@@ -1,12 +1,12 @@
 package io.carillon.api.cli;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.manifest.ApplyOptions;
+import io.carillon.api.cli.manifest.ChangeScope;
 import io.carillon.api.cli.manifest.Manifest;
-import io.carillon.api.cli.manifest.ManifestParser;
-import io.carillon.api.cli.manifest.Trees;
+import io.carillon.api.cli.manifest.Plan;
 import io.carillon.api.cli.output.Cell;
-import java.util.List;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -29,7 +29,10 @@ final class ApplyCommand implements Runnable {
     @Option(names = "--dry-run", description = "Validate and show what would change.")
     boolean dryRun;
 
-    @Option(names = "--prune", description = "Also delete what the file's sections omit.")
+    @Option(
+            names = "--prune",
+            description =
+                    "Also delete what the file's sections omit, except for entries of another owner.")
     boolean prune;
 
     @Option(
@@ -37,63 +40,83 @@ final class ApplyCommand implements Runnable {
             description = "Generate and print secrets for new tokens without sha256.")
     boolean issueTokens;
 
+    @Option(
+            names = "--max-deletes",
+            paramLabel = "N",
+            description = "Change nothing if more than N entries would be deleted.")
+    long maxDeletes = Long.MAX_VALUE;
+
+    @Option(
+            names = "--owner",
+            paramLabel = "LABEL",
+            converter = NonEmpty.class,
+            description = "Label the file's entries, and prune only entries with this label.")
+    String owner = "";
+
+    @Option(
+            names = "--take-over",
+            description = "With --owner: relabel entries of the file that have another owner.")
+    boolean takeOver;
+
+    @Option(
+            names = "--keep-backlog",
+            description = "Change nothing if a sink or bridge would discard queued messages.")
+    boolean keepBacklog;
+
     @Override
     public void run() {
-        JsonObject wanted = ManifestParser.read(file, ctl.environment());
-        List<Manifest.Step> steps =
-                new Manifest(ctl.calls(), issueTokens, false).plan(wanted, prune);
-        JsonArray done = new JsonArray();
-        try {
-            for (Manifest.Step step : steps) {
-                done.add(report(step, dryRun ? step.impact() : step.apply().get()));
+        if (maxDeletes < 0) {
+            throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--max-deletes must be 0 or more");
+        }
+        ChangeScope scope = new ChangeScope();
+        try (Manifest manifest = new Manifest()) {
+            Plan plan =
+                    manifest.plan(
+                            file,
+                            ctl.environment(),
+                            () -> scope.attach(ctl.calls()),
+                            new ApplyOptions(prune, owner, takeOver, issueTokens, keepBacklog));
+            plan.warnings().forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
+            if (dryRun) {
+                execute(plan, "");
             }
-        } finally {
-            JsonObject result = new JsonObject();
-            result.addProperty("dryRun", dryRun);
-            result.add("changes", done);
-            ctl.out().done(Trees.struct(result), Cell.printable(summary(steps, done.size())));
+            if (plan.deletions() > maxDeletes) {
+                throw new Problem(
+                        "the file would delete %d entries, but --max-deletes is %d; nothing was changed. Check that the file is complete, or raise the limit"
+                                .formatted(plan.deletions(), maxDeletes));
+            }
+            if (!dryRun) {
+                execute(plan, plan.changes() + plan.labels() == 0 ? "" : begin(scope, plan));
+            }
         }
     }
 
-    private JsonObject report(Manifest.Step step, String remark) {
-        if (ctl.out().isForPeople()) {
-            String keys =
-                    step.action().equals("update") && !step.keys().isEmpty()
-                            ? " (" + String.join(", ", step.keys()) + ")"
-                            : "";
+    private String begin(ChangeScope scope, Plan plan) {
+        String id =
+                scope.begin(
+                        ctl.calls(),
+                        "apply %s%s: changes %d, deletions %d"
+                                .formatted(
+                                        Path.of(file).getFileName(),
+                                        owner.isEmpty() ? "" : " as " + owner,
+                                        plan.changes(),
+                                        plan.deletions()));
+        if (id.isEmpty() && plan.deletions() > 0) {
             ctl.out()
-                    .raw(
-                            Cell.printable(
-                                            "%s %s.%s%s %s"
-                                                    .formatted(
-                                                            step.action(),
-                                                            step.section(),
-                                                            step.name(),
-                                                            keys,
-                                                            remark)
-                                                    .strip())
-                                    + System.lineSeparator());
+                    .note(
+                            "Warning: this apply cannot be undone; that needs the role admin, feature level 3 and admin.undoRetention.");
         }
-        JsonObject change = new JsonObject();
-        change.addProperty("action", step.action());
-        change.addProperty("section", step.section());
-        change.addProperty("name", step.name());
-        JsonArray keys = new JsonArray();
-        step.keys().forEach(keys::add);
-        change.add("keys", keys);
-        change.addProperty("remark", remark);
-        return change;
+        return id;
     }
 
-    private String summary(List<Manifest.Step> steps, int done) {
-        if (done < steps.size()) {
-            return "Stopped at %s.%s after %d of %d changes; fix the cause and apply the file again."
-                    .formatted(
-                            steps.get(done).section(), steps.get(done).name(), done, steps.size());
+    private void execute(Plan plan, String changeId) {
+        ApplyReport report = new ApplyReport(ctl, plan, dryRun, changeId);
+        boolean complete = false;
+        try {
+            plan.run(dryRun, report::add);
+            complete = true;
+        } finally {
+            report.finish(complete);
         }
-        String changes = done == 1 ? "1 change" : done + " changes";
-        return done == 0
-                ? "No changes."
-                : changes + (dryRun ? " planned; nothing was changed." : " applied.");
     }
 }

@@ -161,13 +161,18 @@ final class Carillonctl implements AutoCloseable {
 
     /** Asks whoever sits at a terminal before something is lost; elsewhere {@code --yes} has to. */
     void confirm(boolean yes, String what) {
+        ask(yes, what + " cannot be undone");
+    }
+
+    /** The same for any consequence. */
+    void ask(boolean yes, String consequence) {
         if (yes) {
             return;
         }
         if (!out().screen().terminal()) {
-            throw new Problem(what + " cannot be undone; add --yes to confirm");
+            throw new Problem(consequence + "; add --yes to confirm");
         }
-        out().raw(what + " cannot be undone. Continue? [y/N] ");
+        out().raw(consequence + ". Continue? [y/N] ");
         Scanner answer = new Scanner(System.in, Charset.defaultCharset());
         if (!answer.hasNextLine()
                 || !answer.nextLine().strip().toLowerCase(Locale.ROOT).startsWith("y")) {

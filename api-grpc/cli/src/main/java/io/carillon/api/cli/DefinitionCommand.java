@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.manifest.ManifestParser;
 import io.carillon.api.cli.manifest.Trees;
+import io.carillon.api.cli.output.Cell;
 import io.carillon.api.v1.Connector;
 import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.ConnectorName;
@@ -30,12 +31,23 @@ abstract class DefinitionCommand {
     abstract ConnectorCalls calls();
 
     static final String CREATE = "Creates a definition and starts it without a restart.";
-    static final String UPDATE = "Changes the given keys. Other keys and queued messages are kept.";
+    static final String UPDATE =
+            "Changes the given keys. Other keys are kept. Warns before it discards queued messages.";
 
-    /** The keys that an update removes. */
+    /** The options that only an update has. */
     static final class Removals {
         @Option(names = "--unset", paramLabel = "KEY", description = "Removes a key. Repeatable.")
         List<String> keys = new ArrayList<>();
+
+        @Option(
+                names = "--keep-backlog",
+                description = "Fail if the change would discard queued messages.")
+        boolean keepBacklog;
+
+        @Option(
+                names = "--yes",
+                description = "Don't ask at a terminal before discarding queued messages.")
+        boolean yes;
     }
 
     /** The keys of a definition. */
@@ -102,7 +114,16 @@ abstract class DefinitionCommand {
     }
 
     void updateFrom(Settings settings, Removals removed) {
-        ConnectorChange change = calls().patch().apply(settings.request(ctl, removed.keys).build());
+        PutConnectorRequest.Builder request =
+                settings.request(ctl, removed.keys).setKeepBacklog(removed.keepBacklog);
+        ConnectorChange planned = calls().patch().apply(request.setDryRun(true).build());
+        planned.getWarningsList()
+                .forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
+        if (planned.getWarningsCount() > 0 && !settings.dryRun && ctl.out().screen().terminal()) {
+            ctl.confirm(removed.yes, "Discarding messages");
+        }
+        ConnectorChange change =
+                settings.dryRun ? planned : calls().patch().apply(request.setDryRun(false).build());
         report(
                 change,
                 change.getChangedKeysCount() == 0

@@ -1,8 +1,6 @@
 package io.carillon.api.cli;
 
-import com.google.gson.JsonObject;
-import io.carillon.api.cli.manifest.Manifest;
-import io.carillon.api.cli.manifest.Trees;
+import io.carillon.api.cli.manifest.Export;
 import io.carillon.api.cli.output.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,13 +28,16 @@ final class ExportCommand implements Runnable {
             description = "Include the password hashes of users, to copy them to another cluster.")
     boolean withHashes;
 
+    @Option(
+            names = "--owner",
+            paramLabel = "LABEL",
+            converter = NonEmpty.class,
+            description = "Only the entries with this owner label.")
+    String owner = "";
+
     @Override
     public void run() {
-        JsonObject manifest = new Manifest(ctl.calls(), false, withHashes).export(only);
-        if (ctl.format == Format.JSON) {
-            ctl.out().show(Trees.struct(manifest));
-        } else {
-            ctl.out().raw(Trees.yaml(manifest));
-        }
+        new Export(ctl.calls(), withHashes, owner)
+                .write(only, ctl.format == Format.JSON, ctl.out()::raw);
     }
 }

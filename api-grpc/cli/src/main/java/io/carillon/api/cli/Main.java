@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.output.Output;
 import io.carillon.api.cli.output.Screen;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -49,7 +50,10 @@ public final class Main {
                     // A topic or client may be called @home: that is no file to read options from.
                     .setExpandAtFiles(false);
             int code = line.execute(arguments);
-            out.flush();
+            if (out.checkError() && code == 0) {
+                err.println("carillonctl: " + Output.UNWRITABLE);
+                code = 1;
+            }
             err.flush();
             return code;
         }

@@ -46,6 +46,8 @@ final class Subcommands {
         ALL.put(BACKUP, BackupCommand::new);
         ALL.put("export", ExportCommand::new);
         ALL.put("apply", ApplyCommand::new);
+        ALL.put("history", HistoryCommand::new);
+        ALL.put("undo", UndoCommand::new);
         ALL.put("import", ImportCommand::new);
         ALL.put("context", ContextCommand::new);
         ALL.put("token", TokenCommand::new);

@@ -284,7 +284,7 @@ final class UserCommand {
     int remove(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
-        ctl.confirm(yes, "Removing the user " + name);
+        ctl.ask(yes, "Removing the user " + name + " disconnects its clients");
         return tell(
                 stub().removeUser(RemoveUserRequest.newBuilder().setName(name).build()),
                 "User " + name + " is removed");

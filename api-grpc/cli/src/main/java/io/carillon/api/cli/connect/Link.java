@@ -27,6 +27,10 @@ import java.util.concurrent.TimeUnit;
 
 /** A connection to a node, with what the caller proves itself with. */
 public final class Link implements AutoCloseable {
+    /** For a call that may take longer than --timeout. */
+    public static final CallOptions.Key<Integer> TIMEOUT_SECONDS_MIN =
+            CallOptions.Key.createWithDefault("timeoutSecondsMin", Integer.MIN_VALUE);
+
     private static final int ANSWER_BYTES_MAX = 64 << 20;
     private static final String KEY_PASSWORD = "CARILLONCTL_KEY_PASSWORD";
 
@@ -125,7 +129,9 @@ public final class Link implements AutoCloseable {
             return next.newCall(
                     method,
                     method.getType() == MethodType.UNARY
-                            ? options.withDeadlineAfter(seconds, TimeUnit.SECONDS)
+                            ? options.withDeadlineAfter(
+                                    Math.max(seconds, options.getOption(TIMEOUT_SECONDS_MIN)),
+                                    TimeUnit.SECONDS)
                             : options);
         }
     }

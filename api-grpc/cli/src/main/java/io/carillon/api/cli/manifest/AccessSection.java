@@ -36,13 +36,23 @@ record AccessSection(AclServiceGrpc.AclServiceBlockingStub stub) implements Sect
         }
         var planned = stub.updateAccessSettings(request.toBuilder().setDryRun(true).build());
         return Optional.of(
-                Change.of(List.of(), () -> stub.updateAccessSettings(request))
-                        .with(planned.getImpact()));
+                Change.of(
+                                request.getDenyAnonymous() || request.getDenyByDefault()
+                                        ? Phase.RESTRICT
+                                        : Phase.GRANT,
+                                () -> stub.updateAccessSettings(request))
+                        .to(Trees.of(request).get(name), List.of())
+                        .with(planned));
+    }
+
+    @Override
+    public boolean isPrunable(JsonElement definition) {
+        return false;
     }
 
     /** An omitted setting must not open the broker. */
     @Override
-    public Optional<Change> delete(String name) {
+    public Optional<Change> delete(String name, JsonElement current) {
         return Optional.empty();
     }
 }

@@ -3,6 +3,8 @@ package io.carillon.api.cli.manifest;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.carillon.api.acl.CommonRules;
+import io.carillon.api.v1.AclRule;
 import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.GetAclRequest;
 import io.carillon.api.v1.PutAclRequest;
@@ -28,14 +30,30 @@ record AclSection(AclServiceGrpc.AclServiceBlockingStub stub) implements Section
             return Optional.empty();
         }
         var planned = stub.putAcl(request.toBuilder().setDryRun(true).build());
-        return planned.getChanged()
-                ? Optional.of(
-                        Change.of(List.of(), () -> stub.putAcl(request)).with(planned.getImpact()))
-                : Optional.empty();
+        if (!planned.getChanged()) {
+            return Optional.empty();
+        }
+        List<AclRule> before = stub.getAcl(GetAclRequest.getDefaultInstance()).getRulesList();
+        List<AclRule> after = request.getRulesList();
+        return Optional.of(
+                Change.staged(
+                                before,
+                                CommonRules.of(before, after),
+                                after,
+                                rules ->
+                                        stub.putAcl(
+                                                request.toBuilder()
+                                                        .clearRules()
+                                                        .addAllRules(rules)
+                                                        .build()))
+                        .to(
+                                Trees.of(request).asMap().getOrDefault(name, new JsonArray()),
+                                List.of())
+                        .with(planned));
     }
 
     @Override
-    public Optional<Change> delete(String name) {
-        return put(name, new JsonArray(), export().get(name));
+    public Optional<Change> delete(String name, JsonElement current) {
+        return put(name, new JsonArray(), current);
     }
 }

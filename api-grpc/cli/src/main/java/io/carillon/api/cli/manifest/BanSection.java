@@ -59,12 +59,17 @@ final class BanSection implements Section {
                 ? Optional.empty()
                 : Optional.of(
                         Change.of(
-                                keys,
-                                () -> stub.addBan(AddBanRequest.newBuilder().setBan(ban).build())));
+                                        Phase.RESTRICT,
+                                        () ->
+                                                stub.addBan(
+                                                        AddBanRequest.newBuilder()
+                                                                .setBan(ban)
+                                                                .build()))
+                                .to(Trees.of(ban, FIELDS), keys));
     }
 
     @Override
-    public Optional<Change> delete(String name) {
+    public Optional<Change> delete(String name, JsonElement current) {
         return Optional.ofNullable(unnamed.get(identity(parse(name))))
                 .filter(ban -> !ban.hasUntil())
                 .map(
@@ -73,7 +78,12 @@ final class BanSection implements Section {
                                         .setKind(ban.getKind())
                                         .setValue(ban.getValue())
                                         .build())
-                .map(request -> Change.of(List.of(), () -> stub.liftBan(request)));
+                .map(request -> Change.of(Phase.GRANT, () -> stub.liftBan(request)));
+    }
+
+    @Override
+    public boolean isPrunable(JsonElement definition) {
+        return definition instanceof JsonObject ban && !ban.has("until");
     }
 
     private static String name(Ban ban) {

@@ -5,12 +5,11 @@ import com.google.gson.JsonObject;
 import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.DeleteConnectorRequest;
 import io.carillon.api.v1.PutConnectorRequest;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sinks, bridges or work queues. The broker compares them, since only it knows their secrets. */
-record ConnectorSection(ConnectorCalls calls) implements Section {
+record ConnectorSection(ConnectorCalls calls, boolean keepBacklog) implements Section {
     @Override
     public JsonObject export() {
         JsonObject all = new JsonObject();
@@ -25,22 +24,31 @@ record ConnectorSection(ConnectorCalls calls) implements Section {
         PutConnectorRequest.Builder request =
                 PutConnectorRequest.newBuilder()
                         .setName(name)
+                        .setKeepBacklog(keepBacklog)
                         .setConfig(Trees.struct(Trees.mapping(wanted)));
         ConnectorChange planned = calls.put().apply(request.setDryRun(true).build());
         request.setDryRun(false).setIfRevision(planned.getConnector().getRevision());
         return planned.getChangedKeysCount() == 0
                 ? Optional.empty()
                 : Optional.of(
-                        new Change(
-                                planned.getChangedKeysList(),
-                                () -> ConnectorCalls.remark(calls.put().apply(request.build()))));
+                        Change.remarking(
+                                        Phase.PUT_CONNECTORS,
+                                        () ->
+                                                ConnectorCalls.remark(
+                                                        calls.put().apply(request.build())))
+                                .to(
+                                        Trees.of(planned.getConnector().getConfig()),
+                                        planned.getChangedKeysList())
+                                .warning(planned.getWarningsList()));
     }
 
     @Override
-    public Optional<Change> delete(String name) {
+    public Optional<Change> delete(String name, JsonElement current) {
         DeleteConnectorRequest request = DeleteConnectorRequest.newBuilder().setName(name).build();
         var _ = calls.delete().apply(request.toBuilder().setDryRun(true).build());
         return Optional.of(
-                new Change(List.of(), () -> ConnectorCalls.remark(calls.delete().apply(request))));
+                Change.remarking(
+                        Phase.DELETE_CONNECTORS,
+                        () -> ConnectorCalls.remark(calls.delete().apply(request))));
     }
 }

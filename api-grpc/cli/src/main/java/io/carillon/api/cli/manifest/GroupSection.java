@@ -2,6 +2,7 @@ package io.carillon.api.cli.manifest;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.carillon.api.acl.CommonRules;
 import io.carillon.api.v1.DeleteGroupRequest;
 import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.ListGroupsRequest;
@@ -29,8 +30,7 @@ record GroupSection(GroupServiceGrpc.GroupServiceBlockingStub stub) implements S
 
     @Override
     public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
-        var request =
-                Trees.read(wanted, FIELDS, PutGroupRequest.newBuilder()).setName(name).build();
+        var request = parse(name, wanted);
         Set<String> keys = Section.difference(Trees.of(request, FIELDS), current);
         if (current != null && keys.isEmpty()) {
             return Optional.empty();
@@ -38,15 +38,44 @@ record GroupSection(GroupServiceGrpc.GroupServiceBlockingStub stub) implements S
         var planned = stub.putGroup(request.toBuilder().setDryRun(true).build());
         return planned.getChanged() || planned.getCreated()
                 ? Optional.of(
-                        Change.of(keys, () -> stub.putGroup(request)).with(planned.getImpact()))
+                        change(request, current).to(Trees.of(request, FIELDS), keys).with(planned))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<Change> delete(String name) {
+    public Optional<Change> delete(String name, JsonElement current) {
         var request = DeleteGroupRequest.newBuilder().setName(name).build();
         var planned = stub.deleteGroup(request.toBuilder().setDryRun(true).build());
-        return Optional.of(
-                Change.of(List.of(), () -> stub.deleteGroup(request)).with(planned.getImpact()));
+        PutGroupRequest denials =
+                common(parse(name, current), PutGroupRequest.newBuilder().setName(name).build());
+        Runnable delete = () -> stub.deleteGroup(request);
+        Change change =
+                denials.getDisabled() || denials.getRulesCount() > 0
+                        ? Change.of(Phase.GRANT, delete)
+                                .precededBy(Phase.DELETE_GROUPS, () -> stub.putGroup(denials))
+                        : Change.of(Phase.DELETE_GROUPS, delete);
+        return Optional.of(change.with(planned));
+    }
+
+    private Change change(PutGroupRequest after, @Nullable JsonElement current) {
+        if (current == null) {
+            return Change.of(Phase.CREATE_GROUPS, () -> stub.putGroup(after));
+        }
+        PutGroupRequest before = parse(after.getName(), current);
+        return Change.staged(before, common(before, after), after, stub::putGroup);
+    }
+
+    private static PutGroupRequest common(PutGroupRequest before, PutGroupRequest after) {
+        return after.toBuilder()
+                .setDisabled(before.getDisabled() || after.getDisabled())
+                .clearRules()
+                .addAllRules(CommonRules.of(before.getRulesList(), after.getRulesList()))
+                .build();
+    }
+
+    private static PutGroupRequest parse(String name, JsonElement definition) {
+        return Trees.read(definition.deepCopy(), FIELDS, PutGroupRequest.newBuilder())
+                .setName(name)
+                .build();
     }
 }

@@ -1,5 +1,7 @@
 package io.carillon.api.cli.manifest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -7,15 +9,22 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
-import io.carillon.text.TextFile;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
@@ -29,51 +38,98 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * keeps its form. Errors never quote a value.
  */
 public final class ManifestParser {
-    private static final int BYTES_MAX = 64 << 20;
+    private static final int BUFFER_CHARS = 16 << 10;
     private static final int DEPTH_MAX = 16;
+    private static final Set<String> NULLS = Set.of("", "~", "null");
 
     private final String file;
     private final Iterator<Event> events;
 
-    private ManifestParser(String file, String text) {
+    private final ManifestText text;
+
+    /** Receives the users instead of the tree; returns false for a duplicate. */
+    private final @Nullable BiPredicate<String, JsonElement> users;
+
+    private ManifestParser(
+            String file, Reader source, @Nullable BiPredicate<String, JsonElement> users) {
         this.file = file;
-        // YAML forbids the tabs that indent some JSON.
-        String spaced =
-                text.stripLeading().startsWith("{") ? text.replaceAll("(?m)^\t+", " ") : text;
-        // With a smaller buffer the library fails on a surrogate pair at its end.
+        this.users = users;
+        text = new ManifestText(file, source);
         LoadSettings settings =
                 LoadSettings.builder()
-                        .setCodePointLimit(BYTES_MAX)
-                        .setBufferSize(spaced.length() + 1)
+                        .setCodePointLimit(Integer.MAX_VALUE)
+                        .setBufferSize(BUFFER_CHARS)
                         .build();
-        this.events = new Parse(settings).parseString(spaced).iterator();
+        events = new Parse(settings).parseReader(text).iterator();
     }
 
     /** Reads a file, or standard input for {@code -}, and resolves its secret references. */
     public static JsonObject read(String file, Map<String, String> environment) {
+        return read(file, environment, null);
+    }
+
+    static JsonObject read(
+            String file,
+            Map<String, String> environment,
+            @Nullable BiPredicate<String, JsonElement> users) {
+        SecretReferences secrets = new SecretReferences(Path.of(file), environment);
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw Trees.invalid(file + " is larger than 64 MiB; split it");
-            }
-            JsonObject tree = parse(file, TextFile.decode(bytes));
-            new SecretReferences(Path.of(file), environment).resolveIn(tree);
+            JsonObject tree =
+                    parse(
+                            file,
+                            decode(in),
+                            users == null
+                                    ? null
+                                    : (name, user) -> {
+                                        if (user instanceof JsonObject fields) {
+                                            secrets.resolveIn(fields);
+                                        }
+                                        return users.test(name, user);
+                                    });
+            secrets.resolveIn(tree);
             return tree;
         } catch (NoSuchFileException _) {
             throw new Problem(file + " does not exist");
         } catch (IOException e) {
-            throw new Problem("cannot read " + file + ": " + e.getMessage());
+            throw unreadable(file, e);
         }
     }
 
+    private static Reader decode(InputStream in) throws IOException {
+        BufferedReader reader = new BufferedReader(new InputStreamReader(in, UTF_8.newDecoder()));
+        reader.mark(1);
+        if (reader.read() != '\uFEFF') {
+            reader.reset();
+        }
+        return reader;
+    }
+
+    private static Problem unreadable(String file, IOException e) {
+        return new Problem(
+                "cannot read "
+                        + file
+                        + ": "
+                        + (e instanceof CharacterCodingException
+                                ? "it is truncated, or in UTF-16 or another encoding; save it in UTF-8"
+                                : e.getMessage()));
+    }
+
     static JsonObject parse(String file, String text) {
+        return parse(file, new StringReader(text), null);
+    }
+
+    private static JsonObject parse(
+            String file, Reader source, @Nullable BiPredicate<String, JsonElement> users) {
         try {
-            return new ManifestParser(file, text).document();
+            return new ManifestParser(file, source, users).document();
         } catch (MarkedYamlEngineException e) {
             throw Trees.invalid(
                     "%s, line %d: invalid YAML: %s"
                             .formatted(file, line(e.getProblemMark()), e.getProblem()));
-        } catch (YamlEngineException | IllegalArgumentException _) {
+        } catch (YamlEngineException | IllegalArgumentException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw unreadable(file, cause);
+            }
             throw Trees.invalid(
                     file + " is not YAML; remove control characters and invalid escapes");
         }
@@ -106,7 +162,7 @@ public final class ManifestParser {
         }
         return switch (event.getEventId()) {
             case Scalar -> scalar((ScalarEvent) event);
-            case MappingStart -> mapping(depth + 1);
+            case MappingStart -> mapping(depth + 1, null);
             case SequenceStart -> sequence(depth + 1);
             default ->
                     throw invalid(
@@ -120,23 +176,49 @@ public final class ManifestParser {
                     event,
                     "tags and anchors are not supported; quote a value that starts with ! or &");
         }
-        return event.isPlain() && event.getValue().matches("|~|null")
+        return event.isPlain() && NULLS.contains(event.getValue())
                 ? JsonNull.INSTANCE
                 : new JsonPrimitive(event.getValue());
     }
 
-    private JsonObject mapping(int depth) {
+    private JsonObject mapping(int depth, @Nullable BiPredicate<String, JsonElement> receiver) {
         JsonObject mapping = new JsonObject();
+        long start = text.position();
         for (Event next = events.next();
                 next.getEventId() != Event.ID.MappingEnd;
                 next = events.next()) {
             if (!(next instanceof ScalarEvent key)) {
                 throw invalid(next, "a key must be text");
             }
-            if (mapping.has(key.getValue())) {
-                throw invalid(key, "duplicate key " + Cell.printable(key.getValue()));
+            String name = key.getValue();
+
+            Event first = events.next();
+            // In a single definition null removes a key, which an empty template variable must not
+            // do.
+            if (users == null
+                    && first instanceof ScalarEvent blank
+                    && blank.isPlain()
+                    && blank.getValue().isEmpty()) {
+                throw invalid(
+                        key,
+                        "'"
+                                + Cell.printable(name)
+                                + "' has no value; give it one, or write null to remove it");
             }
-            mapping.add(key.getValue(), value(events.next(), depth));
+            boolean isUsers =
+                    depth == 1
+                            && name.equals(UserCalls.SECTION)
+                            && first.getEventId() == Event.ID.MappingStart;
+            JsonElement value = isUsers ? mapping(depth + 1, users) : value(first, depth);
+            if (receiver == null
+                    ? mapping.asMap().put(name, value) != null
+                    : !receiver.test(name, value)) {
+                throw invalid(key, "duplicate key " + Cell.printable(name));
+            }
+            if (receiver != null) {
+                text.release(start);
+                start = text.position();
+            }
         }
         return mapping;
     }

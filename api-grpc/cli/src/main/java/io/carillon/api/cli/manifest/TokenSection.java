@@ -2,11 +2,13 @@ package io.carillon.api.cli.manifest;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.carillon.api.v1.GetCallerRequest;
 import io.carillon.api.v1.ListTokensRequest;
 import io.carillon.api.v1.PutTokenRequest;
 import io.carillon.api.v1.PutTokenResponse;
 import io.carillon.api.v1.RevokeTokenRequest;
 import io.carillon.api.v1.TokenServiceGrpc;
+import io.carillon.api.v1.UserServiceGrpc;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +43,37 @@ record TokenSection(TokenServiceGrpc.TokenServiceBlockingStub stub, boolean mayI
         }
         return planned.getChanged()
                 ? Optional.of(
-                        new Change(
-                                Section.difference(Trees.of(request, FIELDS), current),
-                                () -> commit(request)))
+                        Change.remarking(
+                                        phase(
+                                                name,
+                                                current != null
+                                                        && !gainsRole(
+                                                                request,
+                                                                current.getAsJsonObject())),
+                                        () -> commit(request))
+                                .to(
+                                        Trees.of(planned.getToken(), FIELDS),
+                                        Section.difference(Trees.of(request, FIELDS), current)))
                 : Optional.empty();
+    }
+
+    private static boolean gainsRole(PutTokenRequest request, JsonObject current) {
+        List<String> roles = List.of("read", "operate", "admin");
+        String old = current.get("role").getAsString();
+        String user = current.has("user") ? current.get("user").getAsString() : "";
+        return !old.equals("admin")
+                && (roles.indexOf(request.getRole()) > roles.indexOf(old)
+                        || !request.getUser().equals(user));
+    }
+
+    private Phase phase(String name, boolean restricts) {
+        if (name.equals(
+                UserServiceGrpc.newBlockingStub(stub.getChannel())
+                        .getCaller(GetCallerRequest.getDefaultInstance())
+                        .getName())) {
+            return Phase.OWN_TOKEN;
+        }
+        return restricts ? Phase.RESTRICT : Phase.GRANT;
     }
 
     private String commit(PutTokenRequest request) {
@@ -53,10 +82,10 @@ record TokenSection(TokenServiceGrpc.TokenServiceBlockingStub stub, boolean mayI
     }
 
     @Override
-    public Optional<Change> delete(String name) {
+    public Optional<Change> delete(String name, JsonElement current) {
         return Optional.of(
                 Change.of(
-                        List.of(),
+                        phase(name, true),
                         () ->
                                 stub.revokeToken(
                                         RevokeTokenRequest.newBuilder().setName(name).build())));

@@ -42,7 +42,7 @@ public enum Format {
     }
 
     /** Terminals obey U+0080 to U+009F as they do ESC, which JSON escapes by itself. */
-    private static String escaped(String json) {
+    public static String escaped(String json) {
         return CONTROLS.matcher(json)
                 .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }

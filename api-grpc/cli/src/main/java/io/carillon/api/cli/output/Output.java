@@ -1,11 +1,15 @@
 package io.carillon.api.cli.output;
 
 import com.google.protobuf.Message;
+import io.carillon.api.cli.connect.Problem;
 import java.io.PrintWriter;
 import java.util.List;
 
 /** Writes answers. One thread. */
 public final class Output {
+    public static final String UNWRITABLE =
+            "cannot write to standard output, so the output is incomplete; check the disk or pipe";
+
     private final PrintWriter out;
     private final PrintWriter notes;
     private final Screen screen;
@@ -45,13 +49,13 @@ public final class Output {
                 }
             }
         }
-        out.flush();
+        flush();
     }
 
     /** Writes one of many answers, as they come. */
     public void event(Message answer, String line) {
         out.println(format.isForPeople() ? line : format.write(answer, true));
-        out.flush();
+        flush();
     }
 
     /** Writes that something is done. */
@@ -62,7 +66,13 @@ public final class Output {
     /** Writes bytes as they are. */
     public void raw(String text) {
         out.print(text);
-        out.flush();
+        flush();
+    }
+
+    private void flush() {
+        if (out.checkError()) {
+            throw new Problem(UNWRITABLE);
+        }
     }
 
     /** Tells people something beside the answer. */
@@ -82,6 +92,6 @@ public final class Output {
             }
             out.print(frame.append("\033[J"));
         }
-        out.flush();
+        flush();
     }
 }

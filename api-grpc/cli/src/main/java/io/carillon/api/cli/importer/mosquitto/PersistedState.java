@@ -1,9 +1,9 @@
 package io.carillon.api.cli.importer.mosquitto;
 
 import com.google.protobuf.Timestamp;
+import io.carillon.api.acl.FilterSets;
 import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.ImportPlan;
-import io.carillon.api.cli.importer.acl.Filters;
 import io.carillon.api.cli.importer.mosquitto.PersistenceFile.Client;
 import io.carillon.api.cli.importer.mosquitto.PersistenceFile.Delivery;
 import io.carillon.api.v1.ImportedMessage;
@@ -190,7 +190,8 @@ final class PersistedState {
                     .filter(
                             each ->
                                     !(own && each.getNoLocal())
-                                            && Filters.covers(each.getFilter(), message.getTopic()))
+                                            && FilterSets.covers(
+                                                    each.getFilter(), message.getTopic()))
                     .max(Comparator.comparingInt(ImportedSubscription::getQos))
                     .ifPresent(subscription -> session.addQueue(copy(message, subscription)));
         }

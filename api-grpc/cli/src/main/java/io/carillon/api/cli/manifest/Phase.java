@@ -1,0 +1,23 @@
+package io.carillon.api.cli.manifest;
+
+/**
+ * The order of an apply. Users change while groups, rules and settings allow only what both states
+ * allow.
+ */
+enum Phase {
+    RESTRICT,
+    DELETE_USERS,
+    DISABLE_USERS,
+    /** Before their members join, so that moving to a new group leaves no gap. */
+    CREATE_GROUPS,
+    UPDATE_USERS,
+    /** After their members have left, for the same reason. */
+    DELETE_GROUPS,
+    CREATE_USERS,
+    GRANT,
+    PUT_CONNECTORS,
+    DELETE_CONNECTORS,
+    LABEL,
+    /** The token that runs the apply is needed until the end. */
+    OWN_TOKEN
+}

@@ -1,0 +1,53 @@
+package io.carillon.api.cli.manifest;
+
+import com.google.gson.JsonPrimitive;
+import io.carillon.api.cli.output.Cell;
+import io.carillon.api.v1.AclServiceGrpc;
+import io.carillon.api.v1.BanServiceGrpc;
+import io.carillon.api.v1.GroupServiceGrpc;
+import io.carillon.api.v1.TokenServiceGrpc;
+import io.grpc.Channel;
+import java.util.List;
+
+/** The sections of a manifest. */
+final class Sections {
+    static final String VERSION = "apiVersion";
+    static final JsonPrimitive V1 = new JsonPrimitive("carillon/v1");
+    static final List<String> ALL =
+            List.of(
+                    "groups",
+                    UserCalls.SECTION,
+                    "acl",
+                    "access",
+                    "bans",
+                    "tokens",
+                    "sinks",
+                    "bridges",
+                    "workQueues");
+
+    private Sections() {}
+
+    /** Any but the users, which are streamed. */
+    static Section open(String key, Channel channel, boolean issueTokens, boolean keepBacklog) {
+        return switch (key) {
+            case "groups" -> new GroupSection(GroupServiceGrpc.newBlockingStub(channel));
+            case "acl" -> new AclSection(AclServiceGrpc.newBlockingStub(channel));
+            case "access" -> new AccessSection(AclServiceGrpc.newBlockingStub(channel));
+            case "bans" -> new BanSection(BanServiceGrpc.newBlockingStub(channel));
+            case "tokens" ->
+                    new TokenSection(TokenServiceGrpc.newBlockingStub(channel), issueTokens);
+            case "sinks" -> new ConnectorSection(ConnectorCalls.sinks(channel), keepBacklog);
+            case "bridges" -> new ConnectorSection(ConnectorCalls.bridges(channel), keepBacklog);
+            case "workQueues" ->
+                    new ConnectorSection(ConnectorCalls.workQueues(channel), keepBacklog);
+            default -> throw new IllegalArgumentException(key);
+        };
+    }
+
+    static void require(String key) {
+        if (!ALL.contains(key)) {
+            throw Trees.invalid(
+                    "unknown section '" + Cell.printable(key) + "'; use " + String.join(", ", ALL));
+        }
+    }
+}

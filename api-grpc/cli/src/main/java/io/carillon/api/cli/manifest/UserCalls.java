@@ -1,0 +1,98 @@
+package io.carillon.api.cli.manifest;
+
+import io.carillon.api.v1.ApplyServiceGrpc;
+import io.carillon.api.v1.ApplyUsersRequest;
+import io.carillon.api.v1.ApplyUsersResponse;
+import io.carillon.api.v1.ApplyUsersResponse.Result;
+import io.carillon.api.v1.GetUserRequest;
+import io.carillon.api.v1.ListUsersRequest;
+import io.carillon.api.v1.PutUserRequest;
+import io.carillon.api.v1.RemoveUserRequest;
+import io.carillon.api.v1.User;
+import io.carillon.api.v1.UserServiceGrpc;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The calls for the stored users of a manifest. */
+record UserCalls(Channel channel) {
+    static final String SECTION = "users";
+    static final List<String> FIELDS =
+            List.of(
+                    "description",
+                    "disabled",
+                    "groups",
+                    "rules",
+                    "password",
+                    "passwordHashes",
+                    "scram");
+
+    void list(boolean withHashes, Consumer<List<User>> pages) {
+        var request =
+                ListUsersRequest.newBuilder()
+                        .setPageSize(1_000)
+                        .setStoredOnly(true)
+                        .setWithHashes(withHashes);
+        do {
+            var page = users().listUsers(request.build());
+            pages.accept(page.getUsersList());
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+    }
+
+    ApplyUsersResponse apply(
+            List<PutUserRequest> batch, boolean prune, boolean dryRun, boolean withImpact) {
+        ApplyUsersRequest.Builder request =
+                ApplyUsersRequest.newBuilder().setDryRun(dryRun).setWithImpact(withImpact);
+        if (prune) {
+            batch.forEach(user -> request.addPrune(user.getName()));
+        } else {
+            request.addAllPut(batch);
+        }
+        try {
+            return ApplyServiceGrpc.newBlockingStub(channel).applyUsers(request.build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return ApplyUsersResponse.newBuilder()
+                    .addAllResults(
+                            batch.stream().map(user -> applyOne(user, prune, dryRun)).toList())
+                    .build();
+        }
+    }
+
+    /** For a node of an older release, during a rolling upgrade. */
+    private Result applyOne(PutUserRequest user, boolean prune, boolean dryRun) {
+        Result.Builder result = Result.newBuilder().setName(user.getName());
+        try {
+            result.setBefore(
+                    users().getUser(GetUserRequest.newBuilder().setName(user.getName()).build()));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+        }
+        if (!prune) {
+            return result.setChanged(
+                            users().putUser(user.toBuilder().setDryRun(dryRun).build())
+                                    .getChanged())
+                    .build();
+        }
+        if (result.getBefore().getHashesCount() > 0 && !result.getBefore().getStoredPassword()) {
+            return result.addWarnings("not pruned: the user is in the password file").build();
+        }
+        if (!dryRun) {
+            var _ =
+                    users().removeUser(
+                                    RemoveUserRequest.newBuilder().setName(user.getName()).build());
+        }
+        return result.setChanged(true).build();
+    }
+
+    private UserServiceGrpc.UserServiceBlockingStub users() {
+        return UserServiceGrpc.newBlockingStub(channel);
+    }
+}

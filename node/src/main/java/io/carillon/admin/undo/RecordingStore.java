@@ -1,0 +1,150 @@
+package io.carillon.admin.undo;
+
+import com.google.protobuf.ByteString;
+import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.token.StoredTokens;
+import io.carillon.api.Refused;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.connector.ConnectorKind;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataException;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The metadata store of admin calls. A write blocks until the journal has the values that it
+ * replaces.
+ */
+record RecordingStore(MetadataStore store) implements MetadataStore {
+    private static final Map<MetadataTable, Section> SECTIONS =
+            Map.of(
+                    AccessTables.USERS,
+                    Section.USERS,
+                    AccessTables.GROUPS,
+                    Section.GROUPS,
+                    StoredTokens.TABLE,
+                    Section.TOKENS,
+                    ConnectorKind.SINK.table(),
+                    Section.SINKS,
+                    ConnectorKind.BRIDGE.table(),
+                    Section.BRIDGES,
+                    ConnectorKind.WORK_QUEUE.table(),
+                    Section.WORK_QUEUES,
+                    Owners.TABLE,
+                    Section.OWNERS);
+    private static final Map<String, Section> ACCESS_ROWS =
+            Map.of(AccessTables.ACL, Section.ACL, AccessTables.SETTINGS, Section.ACCESS);
+
+    private record Lookup(
+            Section section, MetadataWrite write, CompletableFuture<Optional<MetadataRow>> row) {}
+
+    @Override
+    public CompletableFuture<Commit> commit(List<MetadataWrite> writes) {
+        return record(writes).thenCompose(_ -> store.commit(writes));
+    }
+
+    @Override
+    public CompletableFuture<List<Boolean>> commitEach(List<MetadataWrite> writes) {
+        return record(writes).thenCompose(_ -> store.commitEach(writes));
+    }
+
+    private CompletableFuture<Void> record(List<MetadataWrite> writes) {
+        try {
+            if (features().isAtLeast(FeatureLevel.V3)) {
+                Recording.before(edits(writes));
+            }
+            return CompletableFuture.completedFuture(null);
+        } catch (Refused e) {
+            return CompletableFuture.failedFuture(
+                    new MetadataException(
+                            e.code() == Code.NOT_FOUND
+                                    ? MetadataException.Reason.INVALID
+                                    : MetadataException.Reason.UNAVAILABLE,
+                            "cannot record the change for undo: " + e.getMessage()));
+        }
+    }
+
+    private List<Edit> edits(List<MetadataWrite> writes) throws Refused {
+        List<Lookup> lookups = new ArrayList<>();
+        for (MetadataWrite write : writes) {
+            Section section =
+                    write.table().equals(AccessTables.ACCESS)
+                            ? ACCESS_ROWS.get(write.key())
+                            : SECTIONS.get(write.table());
+            boolean newUser =
+                    section == Section.USERS && write.expectedRevision() == MetadataWrite.ABSENT;
+            if (section != null && (!newUser || Recording.isComplete())) {
+                lookups.add(new Lookup(section, write, store.get(write.table(), write.key())));
+            }
+        }
+        List<Edit> edits = new ArrayList<>();
+        for (Lookup lookup : lookups) {
+            Optional<MetadataRow> row = MetadataCalls.await(lookup.row());
+            byte[] value = lookup.write().value();
+            if (lookup.write().accepts(row.orElse(null))) {
+                edits.add(
+                        new Edit(
+                                lookup.section(),
+                                lookup.section() == Section.ACL ? "rules" : lookup.write().key(),
+                                Rows.value(row),
+                                value == null ? ByteString.EMPTY : ByteString.copyFrom(value)));
+            }
+        }
+        return edits;
+    }
+
+    @Override
+    public FeatureLevel features() {
+        return store.features();
+    }
+
+    @Override
+    public CompletableFuture<Optional<MetadataRow>> get(MetadataTable table, String key) {
+        return store.get(table, key);
+    }
+
+    @Override
+    public CompletableFuture<Page> scan(
+            MetadataTable table, String prefix, String after, int limit) {
+        return store.scan(table, prefix, after, limit);
+    }
+
+    @Override
+    public CompletableFuture<Long> count(MetadataTable table) {
+        return store.count(table);
+    }
+
+    @Override
+    public NavigableMap<String, MetadataRow> local(MetadataTable table) {
+        return store.local(table);
+    }
+
+    @Override
+    public void watch(MetadataTable table, Watcher watcher) {
+        store.watch(table, watcher);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return store.isCurrent();
+    }
+
+    @Override
+    public boolean isCurrent(MetadataTable table, String key) {
+        return store.isCurrent(table, key);
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        return store.caughtUp();
+    }
+}

@@ -1,0 +1,29 @@
+package io.carillon.admin.undo;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import io.carillon.api.Refused;
+import java.util.List;
+
+/** How the entries of one section are reverted. Calls block. */
+public interface Resource {
+    Section section();
+
+    /** The stored value of each entry; empty if it does not exist. */
+    List<ByteString> read(List<String> names) throws Refused;
+
+    void write(List<Edit> edits) throws Refused;
+
+    /** A stored value without its secrets. */
+    MessageOrBuilder describe(String name, ByteString value) throws Refused;
+
+    /** The value after the undo. */
+    default ByteString revert(Reversal reversal) throws Refused {
+        return reversal.exact();
+    }
+
+    /** The value with the restrictions of an edit, but without its grants. */
+    default ByteString restricted(Edit edit) throws Refused {
+        return edit.before();
+    }
+}

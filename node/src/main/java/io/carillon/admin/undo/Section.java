@@ -1,0 +1,56 @@
+package io.carillon.admin.undo;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import java.util.Arrays;
+
+/** The kinds of entry in the journal. An entry is named SECTION.NAME, and that name is stored. */
+public enum Section {
+    ACCESS("access"),
+    BANS("bans"),
+    TOKENS("tokens"),
+    ACL("acl"),
+    GROUPS("groups"),
+    USERS("users"),
+    PASSWORD_FILE("passwordFile"),
+    SINKS("sinks"),
+    BRIDGES("bridges"),
+    WORK_QUEUES("workQueues"),
+    /** Owner labels, by the name of their entry. */
+    OWNERS("owners");
+
+    private final String label;
+
+    Section(String label) {
+        this.label = label;
+    }
+
+    String label() {
+        return label;
+    }
+
+    String entry(String name) {
+        return label + "." + name;
+    }
+
+    static Section named(String label) throws Refused {
+        return Arrays.stream(values())
+                .filter(each -> each.label.equals(label) && each != OWNERS)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new Refused(
+                                        Code.INVALID_ARGUMENT,
+                                        "unknown section '"
+                                                + label
+                                                + "'; use one of an export, such as users, groups or acl"));
+    }
+
+    /** Whether single calls are recorded too, and not only those of an apply or undo. */
+    boolean isAlwaysRecorded() {
+        return switch (this) {
+            case ACCESS, ACL, GROUPS, USERS, PASSWORD_FILE -> true;
+            case BANS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, OWNERS -> false;
+        };
+    }
+}

@@ -1,0 +1,69 @@
+package io.carillon.admin.undo;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import io.carillon.admin.token.StoredTokens;
+import io.carillon.api.Refused;
+import io.carillon.api.between.StoredToken;
+import io.carillon.metadata.MetadataRow;
+import java.util.List;
+
+/** API tokens. */
+record TokenResource(Rows rows) implements Resource {
+    @Override
+    public Section section() {
+        return Section.TOKENS;
+    }
+
+    @Override
+    public List<ByteString> read(List<String> names) throws Refused {
+        return rows.values(names);
+    }
+
+    @Override
+    public void write(List<Edit> edits) throws Refused {
+        rows.replace(edits.stream().map(Edit::name).toList(), edits);
+    }
+
+    @Override
+    public MessageOrBuilder describe(String name, ByteString value) {
+        return decode(name, value).getToken();
+    }
+
+    @Override
+    public ByteString restricted(Edit edit) {
+        return edit.after().isEmpty() ? edit.after() : edit.before();
+    }
+
+    @Override
+    public ByteString revert(Reversal reversal) {
+        ByteString old = reversal.exact();
+        if (old.isEmpty() || old.equals(reversal.current())) {
+            return old;
+        }
+        String name = reversal.edit().name();
+        String digest = decode(name, old).getSha256();
+        if (reversal.isUpdate()
+                && !reversal.oldSecrets()
+                && !digest.equals(decode(name, reversal.current()).getSha256())) {
+            return reversal.skip(
+                    "its secret was replaced; --old-secrets restores the previous one");
+        }
+        boolean inUse =
+                rows.store().local(rows.table()).values().stream()
+                        .anyMatch(
+                                row ->
+                                        !row.key().equals(name)
+                                                && StoredTokens.decode(row)
+                                                        .getSha256()
+                                                        .equals(digest));
+        return inUse
+                ? reversal.skip(
+                        "another token has its secret; repeat the undo once that is revoked")
+                : old;
+    }
+
+    private static StoredToken decode(String name, ByteString value) {
+        return StoredTokens.decode(new MetadataRow(name, value.toByteArray(), 1));
+    }
+}

@@ -1,0 +1,139 @@
+package io.carillon.admin.undo;
+
+import com.google.protobuf.ByteString;
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.access.Audit;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.UndoChangeRequest;
+import io.carillon.api.v1.UndoChangeResponse;
+import io.grpc.Context;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One call of UndoChange: restrictions first, then users page by page, then grants. */
+final class Undo {
+    /** Sections that every node has in memory, and that affect many clients. */
+    private static final List<Section> SHARED =
+            List.of(Section.ACCESS, Section.BANS, Section.TOKENS, Section.ACL, Section.GROUPS);
+
+    private interface Writer {
+        void write(List<Edit> edits) throws Refused;
+    }
+
+    private final Journal journal;
+    private final Map<Section, Resource> resources;
+    private final UndoChangeRequest request;
+    private final @Nullable Selector only;
+    private final UndoReport report = new UndoReport();
+
+    Undo(Journal journal, Map<Section, Resource> resources, UndoChangeRequest request)
+            throws Refused {
+        this.journal = journal;
+        this.resources = resources;
+        this.request = request;
+        only = request.hasOnly() ? Selector.parse(request.getOnly()) : null;
+    }
+
+    UndoChangeResponse run() throws Refused {
+        Recording recording =
+                Recording.complete(("undo " + request.getId() + " " + request.getOnly()).strip());
+        List<Edit> grants = new ArrayList<>();
+        for (Section section : SHARED) {
+            revert(section, edits -> restrict(edits, grants));
+        }
+        // The row first: without it, a disabled user of the password file would be enabled.
+        revert(Section.USERS, this::write);
+        revert(Section.PASSWORD_FILE, this::write);
+        for (Edit grant : grants.reversed()) {
+            write(List.of(grant));
+        }
+        for (Section section :
+                List.of(Section.SINKS, Section.BRIDGES, Section.WORK_QUEUES, Section.OWNERS)) {
+            revert(section, this::write);
+        }
+        return report.build().setId(request.getId()).setUndoId(recording.id()).build();
+    }
+
+    private void restrict(List<Edit> edits, List<Edit> grants) throws Refused {
+        List<Edit> restrictions = new ArrayList<>();
+        for (Edit edit : edits) {
+            ByteString between = resource(edit.section()).restricted(edit);
+            restrictions.add(edit.with(edit.before(), between));
+            grants.add(edit.with(between, edit.after()));
+        }
+        write(restrictions);
+    }
+
+    private void revert(Section section, Writer writer) throws Refused {
+        String prefix = "";
+        if (only != null) {
+            if (section != Section.OWNERS && !only.sections().contains(section)) {
+                return;
+            }
+            prefix = section == Section.OWNERS ? only.section().entry(only.name()) : only.name();
+            if (!only.name().isEmpty()) {
+                writer.write(
+                        plan(
+                                resource(section),
+                                journal.find(request.getId(), section, prefix).stream().toList()));
+                return;
+            }
+        }
+        String after = "";
+        do {
+            Journal.Page page = journal.edits(request.getId(), section, prefix, after);
+            writer.write(plan(resource(section), page.edits()));
+            after = page.next();
+        } while (!after.isEmpty());
+    }
+
+    private List<Edit> plan(Resource resource, List<Edit> recorded) throws Refused {
+        Iterator<ByteString> values =
+                resource.read(recorded.stream().map(Edit::name).toList()).iterator();
+        boolean labels = resource.section() == Section.OWNERS;
+        List<Edit> edits = new ArrayList<>();
+        for (Edit edit : recorded) {
+            ByteString current = values.next();
+            if (current.equals(edit.before()) || (labels && report.mayHaveSkipped(edit.name()))) {
+                continue;
+            }
+            Edit undo =
+                    edit.with(
+                            current,
+                            resource.revert(
+                                    new Reversal(
+                                            edit,
+                                            current,
+                                            request.getOldSecrets(),
+                                            reason -> report.skip(edit, reason))));
+            if (undo.changes()) {
+                edits.add(undo);
+                if (!labels) {
+                    report.add(resource, undo);
+                }
+            }
+        }
+        return edits;
+    }
+
+    private void write(List<Edit> planned) throws Refused {
+        if (Context.current().isCancelled()) {
+            throw new Refused(Code.CANCELLED, "the undo was interrupted; repeat it");
+        }
+        List<Edit> edits = planned.stream().filter(Edit::changes).toList();
+        if (!request.getDryRun() && !edits.isEmpty()) {
+            resource(edits.getFirst().section()).write(edits);
+            Audit.changed(
+                    Reply.caller(), "UndoChange", edits.stream().map(Edit::toString).toList());
+        }
+    }
+
+    private Resource resource(Section section) {
+        return Objects.requireNonNull(resources.get(section));
+    }
+}

@@ -1,0 +1,68 @@
+package io.carillon.admin.user;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import io.carillon.admin.undo.Edit;
+import io.carillon.admin.undo.Recording;
+import io.carillon.admin.undo.Resource;
+import io.carillon.admin.undo.Reversal;
+import io.carillon.admin.undo.Section;
+import io.carillon.api.Refused;
+import io.carillon.auth.stored.StoredUser;
+import java.util.List;
+
+/** Reverts removals from the password file, and the passwords that an apply set there. */
+record FileUserResource(UserRepository users) implements Resource {
+    /** Records that the user is about to get these hashes; none if it is removed. */
+    void record(String name, List<String> hashes) throws Refused {
+        Recording.before(
+                List.of(new Edit(section(), name, value(users.fileHashes(name)), value(hashes))));
+    }
+
+    @Override
+    public Section section() {
+        return Section.PASSWORD_FILE;
+    }
+
+    @Override
+    public List<ByteString> read(List<String> names) {
+        return names.stream().map(name -> value(users.fileHashes(name))).toList();
+    }
+
+    @Override
+    public ByteString revert(Reversal reversal) throws Refused {
+        if (users.file().isEmpty()) {
+            return reversal.skip("this node has no auth.passwords.file");
+        }
+        if (reversal.isUpdate() && !reversal.oldSecrets()) {
+            return reversal.skip(UserResource.NEW_PASSWORD);
+        }
+        return users.read(reversal.edit().name()).row().hashes().isEmpty()
+                ? reversal.exact()
+                : reversal.skip("a stored user has this name now; remove it first");
+    }
+
+    @Override
+    public void write(List<Edit> edits) throws Refused {
+        Recording.before(edits);
+        for (Edit edit : edits) {
+            users.checkFile(edit.name());
+            var _ =
+                    users.editFile(
+                            edit.name(),
+                            UserResource.decode(edit.before()).hashes(),
+                            UserResource.decode(edit.after()).hashes());
+        }
+    }
+
+    @Override
+    public MessageOrBuilder describe(String name, ByteString value) throws Refused {
+        return new UserResource(users).describe(name, value);
+    }
+
+    private static ByteString value(List<String> hashes) {
+        return hashes.isEmpty()
+                ? ByteString.EMPTY
+                : UserResource.encode(StoredUser.EMPTY.withHashes(hashes));
+    }
+}

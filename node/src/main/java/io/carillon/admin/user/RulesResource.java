@@ -1,0 +1,94 @@
+package io.carillon.admin.user;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import io.carillon.admin.undo.Edit;
+import io.carillon.admin.undo.Resource;
+import io.carillon.admin.undo.Reversal;
+import io.carillon.admin.undo.Rows;
+import io.carillon.admin.undo.Section;
+import io.carillon.api.Refused;
+import io.carillon.api.acl.CommonRules;
+import io.carillon.api.v1.UserGroup;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import java.util.List;
+
+/** Reverts the global rules, or groups. */
+record RulesResource(MetadataStore store, boolean global) implements Resource {
+    @Override
+    public Section section() {
+        return global ? Section.ACL : Section.GROUPS;
+    }
+
+    @Override
+    public List<ByteString> read(List<String> names) throws Refused {
+        return rows().values(names.stream().map(this::key).toList());
+    }
+
+    @Override
+    public void write(List<Edit> edits) throws Refused {
+        rows().replace(edits.stream().map(edit -> key(edit.name())).toList(), edits);
+    }
+
+    @Override
+    public ByteString revert(Reversal reversal) {
+        if (!global && !reversal.isUpdate()) {
+            return reversal.exact();
+        }
+        StoredGroup before = decode(reversal.edit().before());
+        StoredGroup after = decode(reversal.edit().after());
+        StoredGroup now = decode(reversal.current());
+        return ByteString.copyFrom(
+                new StoredGroup(
+                                Reversal.field(before.disabled(), after.disabled(), now.disabled()),
+                                Reversal.field(
+                                        before.description(),
+                                        after.description(),
+                                        now.description()),
+                                Reversal.items(before.rules(), after.rules(), now.rules()))
+                        .encode());
+    }
+
+    @Override
+    public ByteString restricted(Edit edit) throws Refused {
+        if (!global && edit.before().isEmpty()) {
+            return edit.after(); // its members must not return to a group without rules
+        }
+        StoredGroup before = decode(edit.before());
+        StoredGroup after = decode(edit.after());
+        var rules = CommonRules.of(RuleMessages.of(before.rules()), RuleMessages.of(after.rules()));
+        byte[] value =
+                new StoredGroup(
+                                before.disabled() || after.disabled(),
+                                before.description(),
+                                RuleMessages.parse(rules, global))
+                        .encode();
+        return value.length > MetadataWrite.VALUE_BYTES_MAX
+                ? edit.after()
+                : ByteString.copyFrom(value);
+    }
+
+    @Override
+    public MessageOrBuilder describe(String name, ByteString value) {
+        StoredGroup group = decode(value);
+        return UserGroup.newBuilder()
+                .setDisabled(group.disabled())
+                .setDescription(group.description())
+                .addAllRules(RuleMessages.of(group.rules()));
+    }
+
+    private Rows rows() {
+        return new Rows(store, global ? AccessTables.ACCESS : AccessTables.GROUPS);
+    }
+
+    private String key(String name) {
+        return global ? AccessTables.ACL : name;
+    }
+
+    private static StoredGroup decode(ByteString value) {
+        return StoredGroup.decode(value.isEmpty() ? null : value.toByteArray());
+    }
+}

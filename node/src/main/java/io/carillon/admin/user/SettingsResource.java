@@ -1,0 +1,68 @@
+package io.carillon.admin.user;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import io.carillon.admin.undo.Edit;
+import io.carillon.admin.undo.Resource;
+import io.carillon.admin.undo.Reversal;
+import io.carillon.admin.undo.Rows;
+import io.carillon.admin.undo.Section;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.UpdateAccessSettingsRequest;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredSettings;
+import io.carillon.metadata.MetadataStore;
+import java.util.List;
+
+/** Reverts the access settings. */
+record SettingsResource(MetadataStore store) implements Resource {
+    @Override
+    public Section section() {
+        return Section.ACCESS;
+    }
+
+    @Override
+    public List<ByteString> read(List<String> names) throws Refused {
+        return new Rows(store, AccessTables.ACCESS).values(names);
+    }
+
+    @Override
+    public void write(List<Edit> edits) throws Refused {
+        new Rows(store, AccessTables.ACCESS).replace(List.of(AccessTables.SETTINGS), edits);
+    }
+
+    @Override
+    public ByteString revert(Reversal reversal) {
+        StoredSettings before = decode(reversal.edit().before());
+        StoredSettings after = decode(reversal.edit().after());
+        StoredSettings now = decode(reversal.current());
+        return encode(
+                Reversal.field(before.denyAnonymous(), after.denyAnonymous(), now.denyAnonymous()),
+                Reversal.field(before.denyByDefault(), after.denyByDefault(), now.denyByDefault()));
+    }
+
+    @Override
+    public ByteString restricted(Edit edit) {
+        StoredSettings before = decode(edit.before());
+        StoredSettings after = decode(edit.after());
+        return encode(
+                before.denyAnonymous() || after.denyAnonymous(),
+                before.denyByDefault() || after.denyByDefault());
+    }
+
+    @Override
+    public MessageOrBuilder describe(String name, ByteString value) {
+        StoredSettings settings = decode(value);
+        return UpdateAccessSettingsRequest.newBuilder()
+                .setDenyAnonymous(settings.denyAnonymous())
+                .setDenyByDefault(settings.denyByDefault());
+    }
+
+    private static ByteString encode(boolean denyAnonymous, boolean denyByDefault) {
+        return ByteString.copyFrom(new StoredSettings(denyAnonymous, denyByDefault).encode());
+    }
+
+    private static StoredSettings decode(ByteString value) {
+        return StoredSettings.decode(value.isEmpty() ? null : value.toByteArray());
+    }
+}

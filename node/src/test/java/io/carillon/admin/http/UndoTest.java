@@ -1,0 +1,284 @@
+package io.carillon.admin.http;
+
+import static io.carillon.mqtt.packet.ReasonCode.SUCCESS;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import io.carillon.api.cli.Main;
+import io.carillon.testing.Carillonctl;
+import io.carillon.testing.UserClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mistakes with apply and other commands are prevented, or can be undone. */
+final class UndoTest {
+    @TempDir Path directory;
+    private HttpNode node;
+    private ServerSocket remote;
+    private Carillonctl ctl;
+    private Path passwords;
+
+    @BeforeEach
+    void start() throws Exception {
+        remote = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        passwords = Files.writeString(directory.resolve("passwords"), "");
+        node =
+                new HttpNode(
+                        directory.resolve("data"),
+                        "cluster.shards=2",
+                        "auth.passwords.file=" + passwords);
+        ctl =
+                new Carillonctl(
+                        "127.0.0.1:" + node.broker().adminAddress().orElseThrow().getPort(),
+                        directory);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        remote.close();
+        node.close();
+    }
+
+    @Test
+    void aWholeApplyIsUndoneAndRedone() throws IOException {
+        String empty = export();
+        String created =
+                apply(
+                        0,
+                        "9 changes",
+                        """
+        groups: {g: {rules: [{allow: all, topics: [a]}, {deny: all, topics: [b]}]}}
+        users: {ana: {password: secret-1, groups: [g]}}
+        acl: {rules: [{allow: all, topics: [c]}]}
+        access: {denyByDefault: true}
+        bans: {'network:192.0.2.1/32': {reason: scans}}
+        tokens: {t: {role: read}}
+        sinks: {s: {topics: [s, t], http: {url: 'http://REMOTE/secret-2', headers: {X-Key: secret-3}}}}
+        bridges: {b: {remotes: ['REMOTE'], topics: ['x/# out 1', y]}}
+        workQueues: {q: {filter: q}}
+        """,
+                        "--issue-tokens --owner=git");
+        String full = export();
+        String pruned = apply(0, "9 changes", empty, "--prune --owner=git");
+        assertFalse(accepts("ana", "secret-1"));
+        assertFalse(run(0, "Would revert 9", "undo --dry-run " + id(pruned)).contains("secret-"));
+        assertEquals(empty, export());
+
+        String undone = run(0, "Reverted 9", "undo " + id(pruned));
+        assertEquals(full, export());
+        assertTrue(accepts("ana", "secret-1"));
+        apply(0, "No changes.\n", full, "--prune --owner=git");
+        run(0, "Reverted 0", "undo " + id(pruned));
+
+        run(0, "Reverted 9", "undo " + id(undone));
+        assertEquals(empty, export());
+        assertEquals(
+                9, http("POST changes/" + id(pruned) + "/undo", "").get("reverted").getAsInt());
+        run(0, "Reverted 9", "undo " + id(created));
+        assertEquals(empty, export());
+    }
+
+    @Test
+    void singleDeletionsAreUndoneAndLaterEditsAreKept() throws IOException {
+        apply(
+                0,
+                "3 changes",
+                "{users: {a.b: {password: pw}}, groups: {g: {disabled: true}}, acl: {rules: [{deny: all, topics: [old]}]}}",
+                "");
+        http("DELETE users/a.b", "");
+        http("DELETE groups/g", "");
+        http("PUT acl", "{\"rules\": []}");
+        String removal = id(run(0, "update acl.rules", "history acl.rules"));
+        run(0, "added", "acl deny all new");
+
+        run(3, "does not include", "undo --only=users.a.b " + removal);
+        run(2, "empty", "undo --only= " + removal);
+        run(2, "empty", "undo --only=users. " + removal);
+        run(3, "no such change", "undo 1");
+        for (String change : List.of("users.a.b", "groups.g", removal)) {
+            run(0, "Reverted 1 entry", "undo " + change);
+        }
+        assertTrue(accepts("a.b", "pw"));
+        run(0, "disabled: true.*new.*old", "export");
+    }
+
+    @Test
+    void anUndoEndsNoPasswordResetAndNoRevocation() throws IOException {
+        apply(
+                0,
+                "3 changes",
+                "users: {reset: {password: old}, bare: {password: old}, thief: {password: old}}",
+                "");
+        String reset = id(apply(0, "1 change", "users: {reset: {password: new}}", ""));
+        run(1, "keeps its new password", "undo " + reset);
+        assertFalse(accepts("reset", "old"));
+        run(0, "Reverted 1", "undo --old-secrets " + reset);
+        assertTrue(accepts("reset", "old"));
+
+        String pruned = id(apply(0, "3 changes", "users: {}", "--prune"));
+        apply(0, "2 changes", "users: {reset: {password: new}, bare: {}}", "");
+        http("POST users/thief/revoke", "{\"reason\": \"stolen\"}");
+        run(1, "users.reset: the name is in use again", "undo --old-secrets " + pruned);
+        assertTrue(accepts("bare", "old"));
+        assertFalse(accepts("reset", "old"));
+        assertFalse(accepts("thief", "old"));
+    }
+
+    @Test
+    void pruningNeitherEditsThePasswordFileNorEnablesItsUsers() throws IOException {
+        for (String name : List.of("ana", "ben")) {
+            http(
+                    "POST UserService/AddUser",
+                    "{\"name\": \"" + name + "\", \"password\": \"cHc=\"}");
+        }
+        String lines = Files.readString(passwords);
+        apply(0, "2 changes", "users: {ana: {groups: [g]}, ben: {disabled: true}}", "");
+        apply(0, "users.ben: not pruned", "users: {}", "--prune");
+        assertEquals(lines, Files.readString(passwords));
+        assertTrue(accepts("ana", "pw"));
+        assertFalse(accepts("ben", "pw"));
+
+        http("DELETE users/ben", "");
+        run(0, "Reverted 2", "undo users.ben");
+        assertFalse(accepts("ben", "pw"));
+        run(0, "enabled", "user enable ben");
+        assertTrue(accepts("ben", "pw"));
+    }
+
+    @Test
+    void markersLimitsAndOwnersRestrictPruning() throws IOException {
+        apply(0, "3 changes", "users: {a1: {}, a2: {}, a3: {}}", "--owner=a");
+        apply(0, "1 change", "users: {b1: {}}", "--owner=b --prune");
+        http("DELETE users/a3", "");
+        apply(0, "1 change", "users: {a3: {}}", "--prune");
+        String all = export();
+        apply(2, "truncated export", all.substring(0, all.indexOf("  a2")), "--prune");
+        apply(1, "would delete 2 entries", "users: {new: {}}", "--owner=a --prune --max-deletes=1");
+        apply(2, "empty", "users: {}", "--owner= --prune");
+        apply(2, "its owner is b", "users: {b1: {}}", "--owner=a");
+        assertEquals(all, export());
+
+        apply(0, "2 changes", "users: {b1: {}}", "--owner=a --take-over --prune --max-deletes=2");
+        run(0, "users:\n  b1: ..\nacl", "export --owner=a");
+        run(0, "users:\n  a3: ..\n  b1", "export");
+    }
+
+    @Test
+    void aPlanShowsValuesAndRestrictsFirst() throws IOException {
+        apply(
+                0,
+                "4 changes",
+                "{groups: {g: {}}, users: {gone: {groups: [g]}, left: {groups: [g]}}, access: {denyAnonymous: true}}",
+                "");
+        String next =
+                "{groups: {g: {rules: [{allow: all, topics: ['#']}]}}, users: {left: {groups: [h], password: hidden}}, access: {denyAnonymous: false, denyByDefault: true}, bans: {'user:x': {}}}";
+        assertFalse(
+                apply(
+                                0,
+                                "- groups: \"g\"\n  \\+ groups: \"h\".*- denyAnonymous: true",
+                                next,
+                                "--prune --dry-run")
+                        .contains("hidden"));
+        apply(
+                0,
+                "\"before\":.\"groups\":.\"g\"..,\"after\":null",
+                next,
+                "--prune --dry-run -ojson");
+        apply(
+                0,
+                "denyByDefault.*bans.user:x.*users.gone.*users.left.*groups.g.*denyAnonymous",
+                next,
+                "--prune");
+    }
+
+    @Test
+    void aChangeThatDiscardsABacklogIsAnnounced() throws IOException {
+        String bridge = "bridges: {b: {remotes: ['REMOTE'], topics: ['x/# out 1']}}";
+        String created = id(apply(0, "1 change", bridge, ""));
+        http("POST publish/x/1?qos=1", "queued");
+        await().untilAsserted(
+                        () ->
+                                run(
+                                        0,
+                                        "discards up to 1 queued.*cleanStart",
+                                        "bridge update b --set=cleanStart=true --dry-run"));
+        apply(2, "no longer cover x/#", bridge.replace("x/", "y/"), "--keep-backlog");
+        String widened = id(apply(0, "1 change", bridge.replace("x/", "+/"), "--keep-backlog"));
+        run(1, "discards", "undo " + widened);
+        run(1, "changed later", "undo " + created);
+        apply(0, "Warning: bridges.b: this change discards", bridge.replace("x/", "y/"), "");
+    }
+
+    @Test
+    void aCommandThatCannotWriteItsOutputFails() throws IOException {
+        Writer closed = Writer.nullWriter();
+        closed.close();
+        for (String command :
+                List.of("export", "node list --watch=1", "--help", "completion bash")) {
+            StringWriter errors = new StringWriter();
+            assertEquals(
+                    1,
+                    Main.run(
+                            Map.of("HOME", directory.toString()),
+                            new PrintWriter(closed),
+                            new PrintWriter(errors),
+                            (command + " --address=" + ctl.address()).split(" ")),
+                    errors::toString);
+            assertTrue(errors.toString().contains("cannot write"), errors::toString);
+        }
+    }
+
+    private String apply(int exit, String pattern, String manifest, String options)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("manifest.yaml"),
+                        manifest.replace("REMOTE", "127.0.0.1:" + remote.getLocalPort()));
+        return run(exit, pattern, "apply -f " + file + " " + options);
+    }
+
+    private String run(int exit, String pattern, String command) {
+        String output = ctl.run(command.split(" "));
+        assertTrue(output.matches("(?s).*" + pattern + ".*exit " + exit), output);
+        return output;
+    }
+
+    private String export() {
+        return run(0, "", "export --with-hashes").replaceFirst("exit 0$", "");
+    }
+
+    private static String id(String output) {
+        return Pattern.compile("(?m)(?:^|carillonctl undo )(\\d{8}-[\\d-]+)")
+                .matcher(output)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private JsonObject http(String line, String body) throws IOException {
+        HttpNode.Answer answer = node.send(line, body, "Content-Type: application/json");
+        assertEquals(200, answer.status(), answer.body());
+        return answer.json();
+    }
+
+    private boolean accepts(String user, String password) throws IOException {
+        return UserClient.login(node.broker().address("tcp"), user, password) == SUCCESS;
+    }
+}
