@@ -1,4 +1,4 @@
-// Dry runs of changes that can take access away from connected clients.
+// Dry runs of changes to users and permissions.
 /** @import { AccessImpact } from 'carillon' */
 import { html } from '../toolkit.js';
 import { ask } from './dialog.js';
@@ -35,12 +35,27 @@ export async function reviewChange(question, change, success) {
     },
     '',
   );
+  const effects = impact?.totals.map(
+    (total) => html`<p class="notice warn">${total.description}: ${count(Number(total.count))}.</p>
+      ${table(
+        total.description,
+        impact.effects.filter((each) => each.kind === total.kind && each.gained === total.gained),
+        {
+          User: (each) => (each.user ? name(each.user) : 'anonymous'),
+          Client: (each) => name(each.clientId),
+          Action: (each) => each.action,
+          Topic: (each) => name(each.topic),
+          Cause: (each) => visible(each.by),
+        },
+        '',
+      )}`,
+  );
   const verdict = affected
     ? `Connected clients that would lose access: ${count(affected)}.`
     : 'No connected client would lose access.';
   const report = html`<h2>${question}</h2>
     ${warnings?.map((each) => html`<p class="notice warn">${visible(each)}</p>`)}
     ${missing({ missingNodes: impact?.incompleteNodes ?? [] })}
-    <p class="notice ${affected ? 'warn' : 'good'}">${verdict}</p>${losses}`;
+    <p class="notice ${affected ? 'warn' : 'good'}">${verdict}</p>${losses}${effects}`;
   return ask('Apply', report, [], async () => committed(success, await change(false)));
 }

@@ -88,7 +88,17 @@ public record Admission(
     /** Whether a client is authorized to publish to a topic, and which rule decides. */
     public static AccessDecision whyPublish(
             Access access, Identity client, Topic topic, QoS qos, boolean retain) {
-        Denial reserved = checkReserved(PublishEntry.CLIENT, topic);
+        return whyPublish(PublishEntry.CLIENT, access, client, topic, qos, retain);
+    }
+
+    static AccessDecision whyPublish(
+            PublishEntry entry,
+            Access access,
+            Identity client,
+            Topic topic,
+            QoS qos,
+            boolean retain) {
+        Denial reserved = checkReserved(entry, topic);
         return reserved == null
                 ? access.whyPublish(client, topic, qos, retain)
                 : new AccessDecision(false, reserved.cause());

@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -106,6 +107,36 @@ public final class Access {
         return withdrawn == null
                 ? null
                 : new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, withdrawn);
+    }
+
+    /**
+     * Why the client's user is banned, revoked or disabled, or null. Ignores its ID and address.
+     */
+    public @Nullable String whyLockedOut(Identity identity) {
+        String user = identity.userName();
+        String banned = user == null ? null : banCheck.ofUser(user);
+        return banned == null ? whyRevoked(identity) : banned;
+    }
+
+    /** Whether a client with valid credentials is accepted: bans, its account, then the ACL. */
+    public AccessDecision whyLogin(Identity identity) {
+        AuthResult.Refused refused = whyExpelled(identity);
+        return refused == null ? whyConnect(identity) : new AccessDecision(false, refused.cause());
+    }
+
+    /** The same evaluation over other rules and accounts, for a dry run. */
+    public Access with(Authorizer rules, AccountCheck users) {
+        return new Access(
+                authenticator, List.copyOf(methods.values()), rules, banCheck, clientIds, users);
+    }
+
+    public AccountCheck accounts() {
+        return accounts;
+    }
+
+    /** See {@link Authorizer#listeners}. */
+    public Set<String> listeners() {
+        return authorizer.listeners();
     }
 
     /** Whether users or rules are managed at run time, so that this node can fall behind. */

@@ -23,8 +23,23 @@ public interface AccountCheck {
     /** Adds the user's {@link Account}. Fails if this node may have missed a revocation. */
     CompletableFuture<Identity> attach(Identity identity);
 
+    /** Like {@link #attach}, for a client that is not connecting. */
+    default CompletableFuture<Identity> lookUp(Identity identity) {
+        return attach(identity);
+    }
+
+    /** Whether the store or the global password file has a password for the user. */
+    default boolean hasPassword(Identity identity) {
+        return false;
+    }
+
     /** Why the client must not be connected, or null. Does not block. */
     @Nullable String whyDenied(Identity identity);
+
+    /** Whether an operator has revoked the user, which {@link #whyDenied} also reports. */
+    default boolean isRevoked(Identity identity) {
+        return false;
+    }
 
     /** False until the first user or rule is stored. */
     default boolean isInUse() {

@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import java.util.Set;
 
 /**
  * Decides what clients may publish and subscribe to. Called on event loops: answers at once, from
@@ -58,6 +59,11 @@ public interface Authorizer {
     /** True if a granted subscription may match topics that the client must not receive. */
     default boolean filtersDeliveries(Identity identity) {
         return false;
+    }
+
+    /** The names of all listeners if their ACLs differ; otherwise empty. */
+    default Set<String> listeners() {
+        return Set.of();
     }
 
     /** The filter that matches this topic only, whatever it begins with. */

@@ -3,6 +3,7 @@ package io.carillon.auth;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import java.util.Set;
 
 /** Leaves every decision that it does not override to other rules. */
 public interface ForwardingAuthorizer extends Authorizer {
@@ -61,5 +62,10 @@ public interface ForwardingAuthorizer extends Authorizer {
     @Override
     default long generation() {
         return rules().generation();
+    }
+
+    @Override
+    default Set<String> listeners() {
+        return rules().listeners();
     }
 }

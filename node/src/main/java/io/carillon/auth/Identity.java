@@ -104,6 +104,10 @@ public record Identity(
         return new Identity(id, userName, certificate, address, listener, grant, proof, account);
     }
 
+    public Identity withListener(String name) {
+        return new Identity(clientId, userName, certificate, address, name, grant, proof, account);
+    }
+
     public Identity withAccount(Account stored) {
         return new Identity(
                 clientId, userName, certificate, address, listener, grant, proof, stored);

@@ -49,4 +49,9 @@ public interface Proof {
     default boolean isAnonymous() {
         return false;
     }
+
+    /** Whether it depends on a password of the user. */
+    default boolean isPassword() {
+        return false;
+    }
 }

@@ -40,6 +40,7 @@ import io.carillon.admin.undo.BanResource;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.admin.user.AccessAdmin;
 import io.carillon.api.access.Audit;
+import io.carillon.admission.OfflineAccess;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.MeasureTraffic;
 import io.carillon.api.between.NodeDescription;
@@ -264,6 +265,7 @@ record AdminApi(
                                 access.access(),
                                 access.stored(),
                                 access.rules(),
+                                access::authorizer,
                                 access.passwords().globalFile(),
                                 connections.admin(),
                                 core.shards())
@@ -367,7 +369,8 @@ record AdminApi(
                         new Routes(all, this::nodeOf),
                         connections.admin(),
                         core.shards(),
-                        core.shardDelivery())
+                        core.shardDelivery(),
+                        new OfflineAccess(core.access().access()))
                 .register(handlers);
         var timer = core.ioLoops().group();
         var meter = new TrafficMeter(name(), metrics, core.deliveryLoops(), watchers, timer);

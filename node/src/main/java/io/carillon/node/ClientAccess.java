@@ -1,11 +1,14 @@
 package io.carillon.node;
 
 import io.carillon.address.AddressGroups;
+import io.carillon.admission.AuthorRights;
+import io.carillon.admission.OfflineAccess;
 import io.carillon.auth.Access;
 import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.Authenticator;
 import io.carillon.auth.AuthenticatorChain;
+import io.carillon.auth.Authorizer;
 import io.carillon.auth.BanCheck;
 import io.carillon.auth.ClientIdRule;
 import io.carillon.auth.CredentialCheck;
@@ -22,7 +25,6 @@ import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
 import io.carillon.auth.jwt.TokenCheck;
 import io.carillon.auth.password.LoginCounts;
-import io.carillon.auth.stored.AuthorPermissions;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
 import io.carillon.auth.webhook.WebhookCheck;
@@ -69,6 +71,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
     private final Optional<CredentialCheck> webhook;
     private final ListenerAcls rules;
     private final Access access;
+    private volatile long reviewedFiles;
 
     private ClientAccess(
             CarillonConfig config,
@@ -123,6 +126,8 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         ListenerLogins authenticator =
                 new ListenerLogins(byListener, methods(ListenerAccess.INHERITED));
         rules = openRules();
+        stored.policy().findGroupsWith(rules::groups);
+        stored.findFileUsersWith(passwords.global()::isInFile);
         for (AclFile file : rules.files()) {
             parts.add(
                     "ACL watcher",
@@ -151,7 +156,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                 new Access(
                         authenticator,
                         authenticator.enhanced(),
-                        Features.authorizer(config, new GrantedTopics(rules)),
+                        authorizer(rules),
                         bans,
                         new ClientIdRule(
                                 auth.clientId(),
@@ -164,7 +169,18 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         parts.add("access timer", cancel);
     }
 
+    /** Adds the limits of tokens and the topics of features to the ACLs. */
+    Authorizer authorizer(Authorizer acls) {
+        return Features.authorizer(config, new GrantedTopics(acls));
+    }
+
     private void tick() {
+        long reloads = rules.files().stream().mapToLong(AclFile::generation).sum();
+        if (reloads != reviewedFiles) {
+            reviewedFiles = reloads;
+            stored.requestReview(); // a file can put users into a disabled group
+        }
+
         stored.tick();
         passwords.globalFile().ifPresent(PasswordFileEdits::tick);
     }
@@ -242,7 +258,10 @@ final class ClientAccess implements Reloadable, AutoCloseable {
      * Whether those who published something may do so now; rules for clients are not for bridges.
      */
     PublishRights rights() {
-        return new AuthorRights(new AuthorPermissions(stored, rules));
+        return new AuthorRights(
+                new OfflineAccess(access),
+                () -> !rules.files().isEmpty() || stored.hasRules(),
+                InstantSource.system());
     }
 
     /** A user as a client whose ID is its name; empty if it is unknown or disabled. */

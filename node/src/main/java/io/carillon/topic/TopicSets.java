@@ -1,7 +1,10 @@
 package io.carillon.topic;
 
 import io.carillon.loop.AnyThread;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Topic filters as the sets of topics that they match: what permissions are about. Filters are
@@ -100,6 +103,25 @@ public final class TopicSets {
             longer.append('/');
         } while (levels++ <= levelsMax);
         return true;
+    }
+
+    /** The filter for the topics that both match, or null if there are none. */
+    public static @Nullable String intersection(String one, String other) {
+        if (!overlap(one, other)) {
+            return null;
+        }
+        List<String> left = List.of(one.split("/", -1));
+        List<String> right = List.of(other.split("/", -1));
+        List<String> both = new ArrayList<>();
+        for (int i = 0; i < left.size() && i < right.size(); i++) {
+            if (left.get(i).equals("#") || right.get(i).equals("#")) {
+                List<String> narrower = left.get(i).equals("#") ? right : left;
+                both.addAll(narrower.subList(i, narrower.size()));
+                break;
+            }
+            both.add(left.get(i).equals("+") ? right.get(i) : left.get(i));
+        }
+        return String.join("/", both);
     }
 
     /** How many levels a filter has. */

@@ -23,6 +23,7 @@ import io.carillon.shard.outbox.DelayedId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,9 +144,28 @@ class DelayedPublishTest {
     void aRevokedPermissionDropsTheMessage() {
         publish(node, "ann", 1, "revoked");
         publish(node, "ben", 1, "allowed");
-        node.rights = (author, _, _, _) -> "ben".equals(author.principal().userName());
+        node.rights =
+                (_, author, _, _, _) ->
+                        CompletableFuture.completedFuture(
+                                "ben".equals(author.principal().userName()));
         node.advanceSeconds(2);
         assertEquals(List.of("t=allowed"), received());
+    }
+
+    @Test
+    void aMessageWaitsUntilItsAuthorsAccountCanBeRead() {
+        publish(node, "ann", 1, "kept");
+        node.rights =
+                (_, _, _, _, _) ->
+                        CompletableFuture.failedFuture(new IllegalStateException("no quorum"));
+        node.advanceSeconds(3);
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        node.rights = (_, _, _, _, _) -> read;
+        node.advanceSeconds(3);
+        assertEquals(List.of(), received());
+        read.complete(true);
+        node.advanceSeconds(3);
+        assertEquals(List.of("t=kept"), received());
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
@@ -241,18 +240,8 @@ class RetainedReplayTest {
                     }
                 };
         PublishRights unavailable =
-                new PublishRights() {
-                    @Override
-                    public boolean mayPublish(Author by, Topic topic, QoS qos, boolean retain) {
-                        return true;
-                    }
-
-                    @Override
-                    public CompletableFuture<Boolean> mayRetain(Author by, Topic topic, QoS qos) {
-                        return CompletableFuture.failedFuture(
-                                new IllegalStateException("no quorum"));
-                    }
-                };
+                (_, _, _, _, _) ->
+                        CompletableFuture.failedFuture(new IllegalStateException("no quorum"));
         RetainedQuery query = source.retained(TopicFilter.of("t/1"));
         List<RetainedPage> pages = new ArrayList<>();
         new AuthorizedRetained(source, unavailable).read(query, pages::add);

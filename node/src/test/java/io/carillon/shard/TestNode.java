@@ -107,8 +107,8 @@ final class TestNode {
                         RouteAnnouncer.NONE,
                         this::shardRouter,
                         null,
-                        (author, topic, qos, retain) ->
-                                rights.mayPublish(author, topic, qos, retain),
+                        (kind, author, topic, qos, retain) ->
+                                rights.mayPublish(kind, author, topic, qos, retain),
                         time,
                         settings,
                         metrics);

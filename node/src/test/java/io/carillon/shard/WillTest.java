@@ -4,11 +4,13 @@ import static io.carillon.shard.TestClient.Options.DURABLE;
 import static io.carillon.shard.TestClient.Options.TRANSIENT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.will.StoredWills;
@@ -16,6 +18,7 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -295,5 +298,32 @@ class WillTest {
         watcher.takeAndAcknowledge();
         watcher.endSession();
         node.assertEmptyStore();
+    }
+
+    @Test
+    void theNextConnectionWaitsUntilTheWillIsAuthorized() {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        node.rights = (_, _, _, _, _) -> read;
+        TestClient.connect(node, "d", WITH_WILL).vanish();
+        TestClient next = TestClient.ask(node, "d", DURABLE);
+        node.run();
+        assertNull(next.channel.attached);
+        read.complete(true);
+        node.run();
+        assertEquals(BYE, wills());
+        assertTrue(next.sessionPresent());
+    }
+
+    @Test
+    void aWillIsKeptWhileItsAuthorsAccountIsUnavailable() {
+        node.rights =
+                (_, _, _, _, _) ->
+                        CompletableFuture.failedFuture(new IllegalStateException("no quorum"));
+        TestClient.connect(node, "d", WITH_WILL).vanish();
+        node.advanceSeconds(3);
+        assertEquals(NOTHING, wills());
+        node.rights = PublishRights.UNCHANGED;
+        node.advanceSeconds(3);
+        assertEquals(BYE, wills());
     }
 }

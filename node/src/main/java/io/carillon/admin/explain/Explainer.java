@@ -8,6 +8,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admission.OfflineAccess;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FollowMessage;
 import io.carillon.api.between.MessagePath;
@@ -40,6 +41,7 @@ public final class Explainer {
     private final ConnectionAdmin connections;
     private final Shards shards;
     private final ShardDelivery shardDelivery;
+    private final OfflineAccess access;
 
     public Explainer(
             String node,
@@ -47,7 +49,9 @@ public final class Explainer {
             Routes routes,
             ConnectionAdmin connections,
             Shards shards,
-            ShardDelivery shardDelivery) {
+            ShardDelivery shardDelivery,
+            OfflineAccess access) {
+        this.access = access;
         this.node = node;
         this.trie = trie;
         this.routes = routes;
@@ -76,6 +80,7 @@ public final class Explainer {
         Steps steps = new Steps(node);
         publisher(asked, steps, path);
         receiver(asked, steps, path);
+        new AccessSteps(access, shards, steps).retained(asked.topic());
         if (path.getLeadsShard()) { // so that only one node adds them
             new FeatureSteps(shards.features(), steps).add(sent.topic());
         }
@@ -126,6 +131,9 @@ public final class Explainer {
             recent(id, asked.topic(), connection.decisions(), path);
         }
         boolean durable = session != null;
+        if (durable && connection == null) {
+            new AccessSteps(access, shards, steps).offlineClient(id, asked.topic());
+        }
         if (session == null && connection != null) {
             session = connection.session();
         }

@@ -48,6 +48,10 @@ final class Steps {
         add(check, Step.Outcome.STOPS, text, nextStep);
     }
 
+    void unknown(Check check, String text, String nextStep) {
+        add(check, Step.Outcome.UNKNOWN, text, nextStep);
+    }
+
     private void add(Check check, Step.Outcome outcome, String text, String nextStep) {
         all.add(
                 Step.newBuilder()

@@ -7,6 +7,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
 import io.carillon.admission.Admission;
 import io.carillon.admission.Denial;
+import io.carillon.admission.Principals;
 import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.api.Refused;
@@ -22,7 +23,6 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.PublishRate;
-import io.carillon.record.Principal;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Denied;
 import io.carillon.session.PublishOutcome.Dropped;
@@ -122,7 +122,7 @@ public final class Publishing {
                 user.clientId(),
                 0,
                 null,
-                new Principal(user.userName(), user.groups()));
+                Principals.ofAuthor(admission.access(), user));
     }
 
     private Message message(PublishRequest request) throws Refused {

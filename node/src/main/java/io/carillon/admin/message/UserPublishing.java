@@ -48,10 +48,7 @@ public record UserPublishing(
                                         user.grant(),
                                         user.proof(),
                                         user.account()))
-                .filter(
-                        identity ->
-                                access.whyExpelled(identity) == null
-                                        && access.whyConnect(identity).allowed())
+                .filter(identity -> access.whyLogin(identity).allowed())
                 .orElseThrow(
                         () ->
                                 new Refused(

@@ -1,5 +1,10 @@
 package io.carillon.admin.user;
 
+import io.carillon.admin.impact.AccessDiff;
+import io.carillon.admin.impact.ConnectionScan;
+import io.carillon.admin.impact.ImpactReport;
+import io.carillon.admin.impact.ShardScan;
+import io.carillon.admin.impact.UserScan;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.api.Refused;
@@ -9,17 +14,23 @@ import io.carillon.api.between.PurgeUser;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.AccessImpact;
 import io.carillon.auth.Access;
+import io.carillon.auth.Authorizer;
 import io.carillon.auth.acl.ListenerAcls;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.ProposedChange;
 import io.carillon.auth.stored.StoredAccess;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.shard.Shards;
 import io.grpc.BindableService;
+import io.grpc.Deadline;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Wires the services and node handlers of this package. */
 public record AccessAdmin(
@@ -27,6 +38,7 @@ public record AccessAdmin(
         Access access,
         StoredAccess stored,
         ListenerAcls acls,
+        UnaryOperator<Authorizer> authorizer,
         Optional<PasswordFileEdits> passwordFile,
         ConnectionAdmin connections,
         Shards shards) {
@@ -42,7 +54,7 @@ public record AccessAdmin(
         UserPurge purge = new UserPurge(nodes, shards, owners);
         handlers.on(CountUserSessions.class, owners::count);
         handlers.on(PurgeUser.class, purge::handle);
-        DryRuns dryRuns = new DryRuns(nodes);
+        DryRuns dryRuns = new DryRuns(nodes, shards.count());
         GlobalRows rows = new GlobalRows(history.store(), dryRuns);
         UserChanges users =
                 new UserChanges(
@@ -71,10 +83,48 @@ public record AccessAdmin(
     }
 
     private AccessImpact preview(PreviewAccess request, NodeFanOut nodes) throws Refused {
-        byte[] value = request.getValue().isEmpty() ? null : request.getValue().toByteArray();
-        ProposedChange change =
-                new ProposedChange(
-                        stored.policy(), acls, request.getTable(), request.getKey(), value);
-        return new ImpactScan(nodes, connections, access, change).run(request.getBudgetMillis());
+        ProposedChange change = new ProposedChange(stored);
+        Stream.concat(Stream.of(request), request.getMoreList().stream())
+                .forEach(
+                        write ->
+                                change.add(
+                                        write.getTable(),
+                                        write.getKey(),
+                                        write.getValue().isEmpty()
+                                                ? null
+                                                : write.getValue().toByteArray()));
+        AccessDiff diff = new AccessDiff(access, acls, authorizer, change);
+        ImpactReport report = new ImpactReport();
+        Deadline end = Deadline.after(request.getBudgetMillis(), TimeUnit.MILLISECONDS);
+        boolean complete = new ConnectionScan(diff, report, nodes, connections).run(end);
+        if (request.getUsersAt().equals(nodes.self())) {
+            // Half of the time, so that many users leave some for the shards.
+            Deadline half =
+                    Deadline.after(
+                            end.timeRemaining(TimeUnit.MILLISECONDS) / 2, TimeUnit.MILLISECONDS);
+            complete &=
+                    new UserScan(diff, report, half, stored)
+                            .run(this::fileUsers, acceptsAnonymous());
+        }
+        if (!complete) {
+            report.incomplete(nodes.self());
+        }
+        int scanned = new ShardScan(diff, report, end, shards).run();
+        return report.toBuilder().setScannedShards(scanned).build();
+    }
+
+    private List<String> fileUsers() {
+        return passwordFile.stream()
+                .flatMap(edits -> edits.file().users().all().stream())
+                .map(user -> user.name())
+                .toList();
+    }
+
+    private boolean acceptsAnonymous() {
+        return config.listeners().values().stream()
+                .anyMatch(
+                        listener ->
+                                listener.access().applyTo(config.auth()).allowAnonymous()
+                                        != AnonymousPolicy.FALSE);
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks and reloads this node's access rules.
@@ -74,8 +75,8 @@ public record AclAnswers(
                 files.isEmpty() || !asked.getListener().isEmpty()
                         ? "no ACL is configured"
                         : "acl.file is not set; name a listener to check its own ACL";
-        Identity identity = MetadataCalls.await(accounts.attach(identity(asked)));
-        String denied = accounts.whyDenied(identity);
+        Identity identity = MetadataCalls.await(accounts.lookUp(identity(asked)));
+        String denied = whyRejected(identity);
         AccessDecision decision;
         try {
             decision = decision(asked, identity, QoS.of(asked.getQos()));
@@ -92,6 +93,15 @@ public record AclAnswers(
                 .build();
     }
 
+    /** Connect rules often name a client ID, so they count only if one is given. */
+    private @Nullable String whyRejected(Identity identity) {
+        if (identity.clientId().isEmpty()) {
+            return access.whyLockedOut(identity);
+        }
+        AccessDecision login = access.whyLogin(identity);
+        return login.allowed() ? null : login.by();
+    }
+
     private AccessDecision decision(CheckAclRequest asked, Identity identity, QoS qos)
             throws Refused {
         return switch (asked.getAction()) {
@@ -99,11 +109,12 @@ public record AclAnswers(
                     Admission.whyPublish(
                             access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
             case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
+            case CONNECT -> new AccessDecision(true, "not banned, revoked or disabled");
             case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));
             case ACTION_UNSPECIFIED, UNRECOGNIZED ->
                     throw new Refused(
                             Code.INVALID_ARGUMENT,
-                            "action is required: publish, subscribe or receive");
+                            "action is required: publish, subscribe, receive or connect");
         };
     }
 
@@ -113,7 +124,7 @@ public record AclAnswers(
                 asked.getClientId(),
                 asked.getUser().isEmpty() ? null : asked.getUser(),
                 null,
-                new InetSocketAddress(0),
+                InetSocketAddress.createUnresolved("unknown", 0),
                 asked.getListener(),
                 new Grant(Set.copyOf(asked.getGroupsList()), null, null, null),
                 asked.getUser().isEmpty() ? Proof.ANONYMOUS : Proof.LASTING);

@@ -14,7 +14,6 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredSettings;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.listener.ListenerConfig;
 import java.util.List;
@@ -57,6 +56,9 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                         && settings().getDefaultAllowListenersCount() > 0;
         AccessChange.Builder done =
                 request.getUser().isEmpty() ? putShared(request) : putForUser(request);
+        if (request.getRulesList().stream().anyMatch(rule -> !rule.getAllow().isEmpty())) {
+            done.addAllWarnings(overrides().ofAllowRules());
+        }
         if (ineffective) {
             done.addWarnings(
                     "everything that no rule denies is allowed; to enforce allow rules, run: carillonctl access set --default deny");
@@ -117,9 +119,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                 view.putAnonymousListeners(
                         listener.name(), anonymous == AnonymousPolicy.TRUE ? "true" : "loopback");
             }
-            if (!stored.denyByDefault()
-                    && listener.access().aclFile().isEmpty()
-                    && config.find(AclKeys.FILE).isEmpty()) {
+            if (!stored.denyByDefault() && overrides().allowsByDefault(listener)) {
                 view.addDefaultAllowListeners(listener.name());
             }
         }
@@ -143,6 +143,12 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                                                     : old.denyByDefault());
                             return next.equals(old) ? before.value() : next.encode();
                         })
+                .addAllWarnings(
+                        request.getDenyByDefault() ? overrides().ofDefaultDeny() : List.of())
                 .build();
+    }
+
+    private FileOverrides overrides() {
+        return new FileOverrides(config, files);
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import com.google.protobuf.ByteString;
+import io.carillon.admin.impact.ImpactReport;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.PreviewAccess;
 import io.carillon.api.server.NodeFanOut;
@@ -8,15 +9,23 @@ import io.carillon.api.v1.AccessImpact;
 import io.carillon.metadata.MetadataWrite;
 import io.grpc.Context;
 import io.grpc.Deadline;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Asks all nodes which of their clients a write would affect. */
-record DryRuns(NodeFanOut nodes) {
-    static final int LOSSES_MAX = 1_000;
+/** Asks all nodes what writes would affect. */
+record DryRuns(NodeFanOut nodes, int shards) {
     private static final long DEFAULT_MILLIS = 20_000;
     private static final long MILLIS_MAX = 300_000;
 
     AccessImpact impactOf(MetadataWrite write) {
+        return impactOf(List.of(write));
+    }
+
+    /** The combined effect of one batch of writes. */
+    AccessImpact impactOf(List<MetadataWrite> writes) {
+        if (writes.isEmpty()) {
+            return AccessImpact.getDefaultInstance();
+        }
         Deadline deadline = Context.current().getDeadline();
         long millis =
                 deadline == null
@@ -25,29 +34,28 @@ record DryRuns(NodeFanOut nodes) {
                                 deadline.timeRemaining(TimeUnit.MILLISECONDS) * 3 / 4,
                                 1,
                                 MILLIS_MAX);
-        byte[] value = write.value();
-        var responses =
-                nodes.ask(
-                        PreviewAccess.newBuilder()
-                                .setTable(write.table().name())
-                                .setKey(write.key())
-                                .setValue(
-                                        value == null
-                                                ? ByteString.EMPTY
-                                                : ByteString.copyFrom(value))
-                                .setBudgetMillis(millis * 3 / 4)
-                                .build(),
-                        millis);
-        AccessImpact.Builder all =
-                AccessImpact.newBuilder().addAllIncompleteNodes(responses.refusals().keySet());
+        PreviewAccess.Builder request =
+                preview(writes.getFirst()).setBudgetMillis(millis * 3 / 4).setUsersAt(nodes.self());
+        writes.stream().skip(1).forEach(write -> request.addMore(preview(write)));
+        var responses = nodes.ask(request.build(), millis);
+        ImpactReport report = new ImpactReport();
+        responses.refusals().keySet().forEach(report::incomplete);
+        int scanned = 0;
         for (NodeAnswer answer : responses.answers().values()) {
-            AccessImpact part = answer.getAccessImpact();
-            all.setClients(all.getClients() + part.getClients())
-                    .addAllIncompleteNodes(part.getIncompleteNodesList());
-            part.getLossesList().stream()
-                    .limit(LOSSES_MAX - (long) all.getLossesCount())
-                    .forEach(all::addLosses);
+            report.merge(answer.getAccessImpact());
+            scanned += answer.getAccessImpact().getScannedShards();
         }
-        return all.build();
+        if (scanned < shards && responses.refusals().isEmpty()) {
+            responses.answers().keySet().forEach(report::incomplete);
+        }
+        return report.toBuilder().setScannedShards(scanned).build();
+    }
+
+    private static PreviewAccess.Builder preview(MetadataWrite write) {
+        byte[] value = write.value();
+        return PreviewAccess.newBuilder()
+                .setTable(write.table().name())
+                .setKey(write.key())
+                .setValue(value == null ? ByteString.EMPTY : ByteString.copyFrom(value));
     }
 }

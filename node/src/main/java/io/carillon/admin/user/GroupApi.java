@@ -17,6 +17,7 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.metadata.MetadataRow;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 
 /** The gRPC service for groups. */
 final class GroupApi extends GroupServiceImplBase {
@@ -96,6 +97,7 @@ final class GroupApi extends GroupServiceImplBase {
     }
 
     private AccessChange delete(DeleteGroupRequest request) throws Refused {
+        boolean restricted = restrictsMembers(request.getName());
         return rows.change(
                         AccessTables.GROUPS,
                         request.getName(),
@@ -104,7 +106,22 @@ final class GroupApi extends GroupServiceImplBase {
                             require(request.getName(), before);
                             return null;
                         })
+                .addAllWarnings(
+                        restricted
+                                ? List.of(
+                                        "group %s is disabled or has deny rules, so removing it gives its members access; see carillonctl user list --group %s"
+                                                .formatted(request.getName(), request.getName()))
+                                : List.of())
                 .build();
+    }
+
+    private boolean restrictsMembers(String name) throws Refused {
+        try {
+            StoredGroup group = StoredGroup.decode(rows.read(AccessTables.GROUPS, name).value());
+            return group.disabled() || group.rules().stream().anyMatch(rule -> !rule.allows());
+        } catch (IllegalArgumentException _) {
+            return true; // an unreadable group locks its members out
+        }
     }
 
     private static void require(String name, GlobalRows.Row row) throws Refused {

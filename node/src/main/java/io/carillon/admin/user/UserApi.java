@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import io.carillon.admin.token.UserTokens;
+import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.Permissions;
 import io.carillon.api.server.NodeFanOut;
@@ -24,6 +25,8 @@ import io.carillon.api.v1.SetPasswordRequest;
 import io.carillon.api.v1.UpdateUserRequest;
 import io.carillon.api.v1.User;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceImplBase;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.metadata.MetadataWrite;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 
@@ -107,6 +110,10 @@ final class UserApi extends UserServiceImplBase {
 
     @Override
     public void removeUser(RemoveUserRequest request, StreamObserver<ChangeUserResponse> caller) {
+        if (request.getDryRun()) {
+            Reply.one(caller, () -> previewRemoval(request.getName()));
+            return;
+        }
         Reply.one(
                 caller,
                 () ->
@@ -119,6 +126,15 @@ final class UserApi extends UserServiceImplBase {
     public void reloadUsers(
             ReloadUsersRequest request, StreamObserver<ReloadUsersResponse> caller) {
         Reply.one(caller, () -> users.files().reload(request));
+    }
+
+    private ChangeUserResponse previewRemoval(String name) throws Refused {
+        users.requireAvailable();
+        users.read(name).require();
+        return ChangeUserResponse.newBuilder()
+                .setImpact(
+                        changes.dryRuns().impactOf(MetadataWrite.delete(AccessTables.USERS, name)))
+                .build();
     }
 
     private boolean isFileOnly() {

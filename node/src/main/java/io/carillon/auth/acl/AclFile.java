@@ -110,6 +110,17 @@ public final class AclFile implements Authorizer {
         return fingerprint;
     }
 
+    /** Whether it has a default that allows, which "deny by default" turns off. */
+    public boolean allowsByDefault() {
+        Policy current = rules;
+        return !current.withoutDefaultAllow().equals(current);
+    }
+
+    /** The first rules, other than defaults, that allow every topic or deny it to all clients. */
+    public List<String> catchAlls(boolean allowing, int max) {
+        return rules.withoutDefaultAllow().catchAlls(allowing).limit(max).toList();
+    }
+
     Policy policy() {
         return rules;
     }

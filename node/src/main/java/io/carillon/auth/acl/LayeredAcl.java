@@ -8,7 +8,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
         return file == null && !stored.deniesByDefault();
     }
 
-    private Subject subject(Identity identity) {
+    Subject subject(Identity identity) {
         return file == null
                 ? new Subject(identity.userName(), identity.clientId(), identity.groups())
                 : file.policy()
@@ -39,7 +41,8 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
     private List<Policy> sources(Identity identity, Subject subject) {
         List<Policy> sources = new ArrayList<>();
         if (file != null) {
-            sources.add(file.policy());
+            sources.add(
+                    stored.deniesByDefault() ? file.policy().withoutDefaultAllow() : file.policy());
         }
         sources.add(stored.ofUser(identity).rules);
         for (String group : subject.groups()) {
@@ -74,10 +77,12 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
         return source == null ? allowsByDefault() : !source.denies(subject, operation);
     }
 
-    boolean hasDenyRule(Identity identity, Operation operation) {
+    Set<RuleScope> scopes(Identity identity) {
         Subject subject = subject(identity);
-        return sources(identity, subject).stream()
-                .anyMatch(each -> each.denies(subject, operation));
+        Set<RuleScope> scopes = new LinkedHashSet<>();
+        scopes.add(new RuleScope(allowsByDefault() ? "default allow" : "default deny", "#"));
+        sources(identity, subject).forEach(each -> each.scopes(subject).forEach(scopes::add));
+        return scopes;
     }
 
     private AccessDecision explain(Identity identity, Operation operation) {
@@ -153,6 +158,13 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
 
     @Override
     public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
+        if (file != null && storedRulesAllow && stored.mayAffect(identity)) {
+            Subject subject = subject(identity);
+            if (file.policy().deniesUnsubscribeByDefault(subject, filter)
+                    && !file.maySubscribe(identity, filter, QoS.AT_MOST_ONCE)) {
+                return AccessDecision.UNRESTRICTED; // only a stored rule can have granted it
+            }
+        }
         return base().whyUnsubscribe(identity, filter);
     }
 

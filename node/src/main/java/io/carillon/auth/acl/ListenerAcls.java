@@ -30,7 +30,7 @@ public final class ListenerAcls implements Authorizer {
     private final StoredRules stored;
     private final LayeredAcl fallback;
     private final Map<String, LayeredAcl> byListener = new HashMap<>();
-    private final Set<LayeredAcl> inUse = new LinkedHashSet<>();
+
     private final Map<Path, AclFile> byPath;
     private final List<AclFile> files;
 
@@ -49,7 +49,6 @@ public final class ListenerAcls implements Authorizer {
                 byListener.put(
                         listener.name(), new LayeredAcl(byPath.get(own.get()), stored, false));
             }
-            inUse.add(byListener.getOrDefault(listener.name(), fallback));
         }
     }
 
@@ -78,25 +77,22 @@ public final class ListenerAcls implements Authorizer {
         return files;
     }
 
-    /** Whether a deny rule matches on every listener, so that no allow rule could help. */
-    public boolean deniesPublishEverywhere(
-            Identity identity, Topic topic, QoS qos, boolean retain) {
-        Operation publish = new Operation.Publish(topic.name(), qos, retain);
-        return inUse.stream().allMatch(each -> each.hasDenyRule(identity, publish));
+    /** The client's groups, including those that its ACL file declares. */
+    public Set<String> groups(Identity identity) {
+        return of(identity).subject(identity).groups();
     }
 
-    /** For stored wills and retained messages, which do not record their publisher's listener. */
-    public boolean mayPublishAtAnyListener(
-            Identity identity, Topic topic, QoS qos, boolean retain) {
-        for (Authorizer each : inUse) {
-            if (each.mayPublish(identity, topic, qos, retain)) {
-                return true;
-            }
-        }
-        return false;
+    /** The rules of all sources that may apply to a client, and the default. */
+    public Set<RuleScope> scopes(Identity identity) {
+        return of(identity).scopes(identity);
     }
 
-    private Authorizer of(Identity identity) {
+    @Override
+    public Set<String> listeners() {
+        return byListener.isEmpty() ? Set.of() : config.listeners().keySet();
+    }
+
+    private LayeredAcl of(Identity identity) {
         return byListener.isEmpty()
                 ? fallback
                 : byListener.getOrDefault(identity.listener(), fallback);

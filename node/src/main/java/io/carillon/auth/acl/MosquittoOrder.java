@@ -51,12 +51,13 @@ final class MosquittoOrder {
                 rule.who(),
                 rule.filter(),
                 Match.FILTER,
-                _ -> true);
+                OrderedRule.ALWAYS,
+                false);
     }
 
     private static OrderedRule implicit(
             boolean allows, Action action, Predicate<Request> condition) {
         return new OrderedRule(
-                0, allows, action, ClientSelector.EVERYBODY, null, Match.FILTER, condition);
+                0, allows, action, ClientSelector.EVERYBODY, null, Match.FILTER, condition, false);
     }
 }

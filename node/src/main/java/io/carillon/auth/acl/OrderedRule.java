@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param filter null for every topic, including those that begin with {@code $}
  * @param condition further requirements for the rule to match
+ * @param isDefault whether it stands for the default of the file, which run-time changes override
  */
 record OrderedRule(
         int line,
@@ -18,7 +19,10 @@ record OrderedRule(
         ClientSelector who,
         @Nullable FilterTemplate filter,
         Match match,
-        Predicate<Request> condition) {
+        Predicate<Request> condition,
+        boolean isDefault) {
+    static final Predicate<Request> ALWAYS = _ -> true;
+
     /** What a client attempts. */
     enum Action {
         CONNECT("connect"),
@@ -92,10 +96,34 @@ record OrderedRule(
         };
     }
 
+    /** Its filter with the client's names; null if it has none for this client. */
+    @Nullable String filterFor(Subject subject) {
+        return filter == null ? "#" : filter.of(subject);
+    }
+
+    /** Whether a topic is among those of {@code own}, the result of {@link #filterFor}. */
+    boolean includes(String own, String topic) {
+        return filter == null
+                || (match == Match.INCLUDING_DOLLAR
+                        ? TopicSets.matches("/" + own, "/" + topic)
+                        : TopicSets.matches(own, topic));
+    }
+
     private static boolean covers(String own, String topic) {
         return TopicSets.matches(own, topic)
                 && (!topic.endsWith("#")
                         || (own.endsWith("#") && TopicSets.levels(own) <= TopicSets.levels(topic)));
+    }
+
+    /** Whether it matches every request of its action, apart from {@code $} topics. */
+    boolean isCatchAll() {
+        return who.equals(ClientSelector.EVERYBODY)
+                && condition.equals(ALWAYS)
+                && coversAllTopics();
+    }
+
+    boolean coversAllTopics() {
+        return filter == null || (match != Match.EXACT && filter.text().equals("#"));
     }
 
     boolean namesClient() {
@@ -112,6 +140,7 @@ record OrderedRule(
     public String toString() {
         return (allows ? "allow " : "deny ")
                 + action.word
-                + (filter == null ? "" : " " + filter.text());
+                + (filter == null ? "" : " " + filter.text())
+                + (isDefault ? " (default)" : "");
     }
 }

@@ -24,6 +24,7 @@ final class OrderedRules implements Policy {
     private final Groups groups;
     private final List<OrderedRule> rules;
     private final boolean keepsSharePrefix;
+    private final @Nullable OrderedRules strict;
 
     // Ascending positions in the rules, so that a check skips the rules of other clients.
     private final List<Integer> forAll = new ArrayList<>();
@@ -53,6 +54,82 @@ final class OrderedRules implements Policy {
                 forAll.add(i);
             }
         }
+        boolean readsAll =
+                rules.stream()
+                        .anyMatch(
+                                rule -> rule.action() == Action.RECEIVE && allowsEverything(rule));
+        List<OrderedRule> explicit =
+                rules.stream().filter(rule -> !isDefaultAllow(rule, readsAll)).toList();
+        strict =
+                explicit.size() == rules.size()
+                        ? null
+                        : new OrderedRules(file, groups, explicit, keepsSharePrefix);
+    }
+
+    private static boolean allowsEverything(OrderedRule rule) {
+        return rule.allows() && rule.filter() == null && rule.isCatchAll();
+    }
+
+    /** Granting every subscription opens nothing as long as receive rules filter the messages. */
+    private static boolean isDefaultAllow(OrderedRule rule, boolean readsAll) {
+        boolean marked = rule.allows() && rule.isDefault();
+        return switch (rule.action()) {
+            case PUBLISH -> marked || allowsEverything(rule);
+            case SUBSCRIBE -> marked || (readsAll && allowsEverything(rule));
+            case RECEIVE -> marked && rule.filter() != null;
+            case CONNECT, UNSUBSCRIBE -> false;
+        };
+    }
+
+    @Override
+    public Policy withoutDefaultAllow() {
+        return strict == null ? this : strict;
+    }
+
+    @Override
+    public Stream<String> catchAlls(boolean allowing) {
+        boolean readsAll =
+                rules.stream()
+                        .anyMatch(
+                                rule ->
+                                        rule.action() == Action.RECEIVE
+                                                && rule.allows()
+                                                && rule.coversAllTopics());
+        return rules.stream()
+                .filter(rule -> rule.allows() == allowing && rule.line() != 0)
+                .filter(
+                        rule ->
+                                rule.action() == Action.PUBLISH
+                                        || (rule.action() == Action.SUBSCRIBE
+                                                && (readsAll || !allowing)))
+                .filter(
+                        rule ->
+                                allowing
+                                        ? rule.coversAllTopics()
+                                        : rule.isCatchAll() && !rule.isDefault())
+                .map(this::text);
+    }
+
+    @Override
+    public Stream<RuleScope> scopes(Subject subject) {
+        return rulesFor(subject)
+                .flatMap(rule -> RuleScope.of(rule.toString(), rule.filterFor(subject)));
+    }
+
+    private Stream<OrderedRule> rulesFor(Subject subject) {
+        String user = subject.userName();
+        return Stream.concat(
+                        Stream.of(
+                                forAll,
+                                byClient.getOrDefault(subject.clientId(), List.of()),
+                                user == null
+                                        ? List.<Integer>of()
+                                        : byUser.getOrDefault(user, List.of())),
+                        subject.groups().stream()
+                                .map(group -> byGroup.getOrDefault(group, List.of())))
+                .flatMap(List::stream)
+                .map(rules::get)
+                .filter(rule -> rule.who().includes(subject));
     }
 
     private static void index(int position, Set<String> names, Map<String, List<Integer>> index) {
@@ -86,7 +163,13 @@ final class OrderedRules implements Policy {
                     case Operation.Receive(String topic) ->
                             first(Action.RECEIVE, Request.of(subject, topic));
                 };
-        return rule != null && !rule.allows();
+        return rule != null && !rule.allows() && !rule.isDefault();
+    }
+
+    @Override
+    public boolean deniesUnsubscribeByDefault(Subject subject, TopicFilter filter) {
+        OrderedRule rule = first(Action.UNSUBSCRIBE, request(subject, filter, QoS.AT_MOST_ONCE));
+        return rule != null && !rule.allows() && rule.isDefault();
     }
 
     @Override
@@ -122,7 +205,55 @@ final class OrderedRules implements Policy {
 
     @Override
     public boolean mayReceive(Subject subject, String topic) {
-        return allows(Action.RECEIVE, Request.of(subject, topic));
+        OrderedRule rule = first(Action.RECEIVE, Request.of(subject, topic));
+        return rule != null
+                && rule.allows()
+                && (rule.filter() != null || isSubscribable(subject, topic));
+    }
+
+    /** Whether a subscription that matches the topic would still be granted. */
+    private boolean isSubscribable(Subject subject, String topic) {
+        return allows(Action.SUBSCRIBE, Request.of(subject, topic))
+                || rulesFor(subject)
+                        .anyMatch(
+                                rule ->
+                                        rule.allows()
+                                                && rule.action() == Action.SUBSCRIBE
+                                                && grants(rule, subject, topic));
+    }
+
+    private boolean grants(OrderedRule rule, Subject subject, String topic) {
+        String own = rule.filterFor(subject);
+        if (own == null) {
+            return false;
+        }
+        String written =
+                own.startsWith("$share/") ? "$share/" + own.split("/", -1)[1] + "/" + topic : topic;
+        if (!rule.includes(own, written)) {
+            return false;
+        }
+        for (QoS qos : QoS.values()) {
+            Request widest = new Request(subject, own, own, qos, false);
+            Request narrowest = new Request(subject, written, written, qos, false);
+            if (rule.condition().test(widest) && !isShadowed(rule, widest, narrowest)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether an earlier deny rule rejects the rule's subscriptions from the widest to the
+     * narrowest.
+     */
+    private boolean isShadowed(OrderedRule rule, Request widest, Request narrowest) {
+        OrderedRule first = first(Action.SUBSCRIBE, widest);
+        if (first == null || first.allows()) {
+            return false;
+        }
+        // With the prefix kept, a shared subscription gets past a denied filter.
+        boolean bypassed = keepsSharePrefix && rule.filter() == null && first.filter() != null;
+        return rule.match() == OrderedRule.Match.EXACT || (!bypassed && first.matches(narrowest));
     }
 
     @Override
@@ -137,7 +268,11 @@ final class OrderedRules implements Policy {
 
     @Override
     public AccessDecision whyReceive(Subject subject, String topic) {
-        return explain(Action.RECEIVE, Request.of(subject, topic));
+        AccessDecision decision = explain(Action.RECEIVE, Request.of(subject, topic));
+        return decision.allowed() && !mayReceive(subject, topic)
+                ? new AccessDecision(
+                        false, "no rule of " + file + " allows a subscription to " + topic)
+                : decision;
     }
 
     @Override

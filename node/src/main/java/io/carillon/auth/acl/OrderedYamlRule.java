@@ -41,7 +41,9 @@ final class OrderedYamlRule {
                 "match",
                 "placeholders",
                 "qos",
-                "when");
+                "when",
+                "default");
+        boolean isDefault = fields.choice("default", "false", "true").equals("true");
         boolean allows = fields.has("allow");
         if (allows == fields.has("deny")) {
             faults.add(line, "a rule has either 'allow:' or 'deny:'");
@@ -65,10 +67,14 @@ final class OrderedYamlRule {
         List<OrderedRule> rules = new ArrayList<>();
         for (Action action : actions) {
             if (!fields.has("topics")) {
-                rules.add(new OrderedRule(line, allows, action, who, null, match, condition));
+                rules.add(
+                        new OrderedRule(
+                                line, allows, action, who, null, match, condition, isDefault));
             }
             for (FilterTemplate filter : filters) {
-                rules.add(new OrderedRule(line, allows, action, who, filter, match, condition));
+                rules.add(
+                        new OrderedRule(
+                                line, allows, action, who, filter, match, condition, isDefault));
             }
         }
         return rules;
@@ -112,6 +118,9 @@ final class OrderedYamlRule {
     }
 
     private Predicate<Request> condition() {
+        if (Stream.of("when", "qos", "userPrefix", "clientPrefix").noneMatch(fields::has)) {
+            return OrderedRule.ALWAYS;
+        }
         Predicate<Request> condition =
                 switch (fields.choice(
                         "when",

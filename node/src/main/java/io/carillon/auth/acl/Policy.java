@@ -50,4 +50,20 @@ interface Policy {
     default boolean filtersDeliveries() {
         return false;
     }
+
+    /** The rules that remain when the operator chooses to deny by default. */
+    default Policy withoutDefaultAllow() {
+        return this;
+    }
+
+    /** The rules that allow every topic, or deny it to every client, as text. */
+    Stream<String> catchAlls(boolean allowing);
+
+    /** The rules that may apply to a client. */
+    Stream<RuleScope> scopes(Subject subject);
+
+    /** Whether only a default rule keeps the client from unsubscribing. */
+    default boolean deniesUnsubscribeByDefault(Subject subject, TopicFilter filter) {
+        return false;
+    }
 }

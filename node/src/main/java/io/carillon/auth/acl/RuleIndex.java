@@ -75,6 +75,20 @@ final class RuleIndex {
         return found;
     }
 
+    List<Rule> all(Subject subject) {
+        List<Rule> found = new ArrayList<>();
+        var _ =
+                find(
+                        subject,
+                        rule -> {
+                            if (rule.who().includes(subject)) {
+                                found.add(rule);
+                            }
+                            return false;
+                        });
+        return found;
+    }
+
     private static @Nullable Rule first(Rule @Nullable [] rules, Test test) {
         if (rules != null) {
             for (Rule rule : rules) {

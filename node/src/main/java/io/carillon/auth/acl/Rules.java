@@ -81,6 +81,24 @@ final class Rules implements Policy {
                 != null;
     }
 
+    @Override
+    public Stream<String> catchAlls(boolean allowing) {
+        return all.stream()
+                .filter(
+                        rule ->
+                                rule.allows() == allowing
+                                        && rule.who().equals(ClientSelector.EVERYBODY)
+                                        && rule.filter().text().equals("#"))
+                .map(rule -> decision(allowing, rule).by());
+    }
+
+    @Override
+    public Stream<RuleScope> scopes(Subject subject) {
+        return Stream.of(publishDenied, publishAllowed, subscribeDenied, subscribeAllowed)
+                .flatMap(index -> index.all(subject).stream())
+                .flatMap(rule -> RuleScope.of(rule.toString(), rule.filter().of(subject)));
+    }
+
     /** Whether an allow rule matches a part of the topics, whatever its limits. */
     boolean allowsPartly(Subject subject, Operation operation) {
         RuleIndex index =

@@ -18,4 +18,9 @@ public record KnownPassword(Credentials credentials, String user, String hash) i
                 ? "user " + user + " was removed"
                 : "the password of user " + user + " has changed";
     }
+
+    @Override
+    public boolean isPassword() {
+        return true;
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,12 @@ public final class AccessPolicy implements StoredRules {
     private volatile Group everyone = Group.NONE;
     private volatile StoredSettings settings = StoredSettings.decode(null);
     private volatile boolean restricts;
+    private volatile Function<Identity, Set<String>> groupsOf = Identity::groups;
+
+    /** Makes a disabled group also lock out the members that an ACL file declares. */
+    public void findGroupsWith(Function<Identity, Set<String>> finder) {
+        groupsOf = finder;
+    }
 
     /** Applies a row of a global table; null for a deleted row. */
     void apply(MetadataTable table, String key, byte @Nullable [] value) {
@@ -87,6 +94,7 @@ public final class AccessPolicy implements StoredRules {
         copy.everyone = everyone;
         copy.settings = settings;
         copy.restricts = restricts;
+        copy.groupsOf = groupsOf;
         return copy;
     }
 
@@ -107,7 +115,7 @@ public final class AccessPolicy implements StoredRules {
         if (denial != null) {
             return denial;
         }
-        for (String name : identity.groups()) {
+        for (String name : groups.isEmpty() ? Set.<String>of() : groupsOf.apply(identity)) {
             Group group = groups.getOrDefault(name, Group.NONE);
             if (group.denial() != null) {
                 return group.denial();

@@ -1,55 +1,97 @@
 package io.carillon.auth.stored;
 
-import io.carillon.auth.Authorizer;
-import io.carillon.auth.GrantedTopics;
+import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Identity;
-import io.carillon.auth.acl.ListenerAcls;
+import io.carillon.auth.acl.StoredRules;
 import io.carillon.auth.password.KnownPassword;
 import io.carillon.auth.password.User;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataTable;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What clients would be permitted after a write that is not committed. */
-public final class ProposedChange {
+/** The accounts and rules as they would be after writes that are not committed. */
+public final class ProposedChange implements AccountCheck {
+    private final StoredAccess current;
     private final AccessPolicy policy;
-    private final Authorizer authorizer;
-    private final @Nullable UserAccount user;
+    private final Map<String, UserAccount> users = new LinkedHashMap<>();
+    private boolean global;
+
+    public ProposedChange(StoredAccess current) {
+        this.current = current;
+        policy = current.policy().copy();
+    }
 
     /** A null value deletes the row. */
-    public ProposedChange(
-            AccessPolicy current,
-            ListenerAcls files,
-            String table,
-            String key,
-            byte @Nullable [] value) {
+    public void add(String table, String key, byte @Nullable [] value) {
         if (table.equals(AccessTables.USERS.name())) {
-            policy = current;
-            user =
+            users.put(
+                    key,
                     new UserAccount(
                             key,
                             value == null
-                                    ? UserState.empty(0, "the user is removed")
-                                    : UserState.ABSENT.next(key, new MetadataRow(key, value, 1)));
+                                    ? UserState.ABSENT
+                                    : UserState.ABSENT.next(key, new MetadataRow(key, value, 1))));
         } else {
-            policy = current.copy();
             policy.apply(MetadataTable.global(table), key, value);
-            user = null;
+            global = true;
         }
-        authorizer = new GrantedTopics(files.with(policy));
     }
 
-    public boolean concerns(Identity client) {
-        return user == null || user.name.equals(client.userName());
+    public StoredRules rules() {
+        return policy;
     }
 
-    /** A concerned client after the change. */
+    /** Whether it can affect others than {@link #users}. */
+    public boolean isGlobal() {
+        return global;
+    }
+
+    public Set<String> users() {
+        return users.keySet();
+    }
+
+    public boolean concerns(@Nullable String user) {
+        return global || users.containsKey(user);
+    }
+
+    /** A client after the change. */
     public Identity apply(Identity client) {
+        UserAccount user = users.get(client.userName());
         return user == null ? client : client.withAccount(user);
     }
 
-    /** Why a concerned client would be disconnected, or null. */
-    public @Nullable String whyDisconnected(Identity client) {
+    @Override
+    public CompletableFuture<Identity> attach(Identity identity) {
+        return current.lookUp(identity).thenApply(this::apply);
+    }
+
+    @Override
+    public @Nullable String whyDenied(Identity identity) {
+        return policy.whyDenied(identity);
+    }
+
+    @Override
+    public boolean hasPassword(Identity identity) {
+        return !removes(identity) && current.hasPassword(identity);
+    }
+
+    @Override
+    public boolean isRevoked(Identity identity) {
+        return policy.isRevoked(identity.userName());
+    }
+
+    private boolean removes(Identity client) {
+        UserAccount user = users.get(client.userName());
+        return user != null && !user.state().exists();
+    }
+
+    /** Why the credentials of a connected client would be withdrawn, or null. */
+    public @Nullable String whyWithdrawn(Identity client) {
+        UserAccount user = users.get(client.userName());
         User next =
                 user == null || user.state().previous() != null ? null : user.state().password();
         if (next != null
@@ -57,10 +99,6 @@ public final class ProposedChange {
                 && !next.texts().contains(known.hash())) {
             return "the password changes";
         }
-        return policy.whyDenied(apply(client));
-    }
-
-    public Authorizer authorizer() {
-        return authorizer;
+        return removes(client) ? "the user is removed" : null;
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.auth.stored;
 
+import io.carillon.auth.Account;
 import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class StoredAccess implements AccountCheck {
     private volatile Runnable reviewer = () -> {};
     private volatile Supplier<List<String>> notReady = List::of;
     private volatile boolean hasUsers;
+    private volatile Predicate<String> inPasswordFile = _ -> false;
 
     public StoredAccess(MetadataStore store, InstantSource clock) {
         this.store = store;
@@ -193,6 +196,42 @@ public final class StoredAccess implements AccountCheck {
     @Override
     public @Nullable String whyDenied(Identity identity) {
         return policy.whyDenied(identity);
+    }
+
+    @Override
+    public CompletableFuture<Identity> lookUp(Identity identity) {
+        String name = identity.userName();
+        if (!isInUse()) {
+            return CompletableFuture.completedFuture(identity);
+        }
+        return name == null ? attach(identity) : account(name).thenApply(identity::withAccount);
+    }
+
+    @Override
+    public boolean isRevoked(Identity identity) {
+        return policy.isRevoked(identity.userName());
+    }
+
+    public void findFileUsersWith(Predicate<String> finder) {
+        inPasswordFile = finder;
+    }
+
+    @Override
+    public boolean hasPassword(Identity identity) {
+        String name = identity.userName();
+        return (identity.account() instanceof UserAccount account
+                        && account.state().password() != null)
+                || (name != null && inPasswordFile.test(name));
+    }
+
+    /** Whether any stored rule or default could deny a topic. */
+    public boolean hasRules() {
+        return policy.restricts() || has(AccessTables.HAS_USER_RULES);
+    }
+
+    /** The account of a row that the caller has read. It does not follow changes. */
+    public static Account accountOf(MetadataRow row) {
+        return new UserAccount(row.key(), UserState.ABSENT.next(row.key(), row));
     }
 
     /** Whether an attached identity has a stored user. */

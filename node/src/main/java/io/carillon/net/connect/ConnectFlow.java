@@ -1,6 +1,7 @@
 package io.carillon.net.connect;
 
 import io.carillon.admission.Denial;
+import io.carillon.admission.Principals;
 import io.carillon.admission.PublishEntry;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AuthResult;
@@ -241,7 +242,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 .attach(
                         new AttachRequest(
                                 agreed.clientId(),
-                                Client.principal(identity),
+                                Principals.ofSession(broker.access(), identity),
                                 asked.cleanStart(),
                                 agreed.sessionExpirySeconds(),
                                 asked.properties().receiveMaximum(),

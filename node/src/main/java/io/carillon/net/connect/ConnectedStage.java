@@ -391,7 +391,7 @@ public final class ConnectedStage implements Stage {
                         dropWill || isWillRevoked(), sessionExpirySeconds, presence ? why : null));
     }
 
-    /** The shard checks wills too, but it cannot wait to read a stored user's rules. */
+    /** The shard checks wills too, but a leader of release 5675f2ef may miss a user's rules. */
     private boolean isWillRevoked() {
         if (usersWill == null
                 || !broker.access().hasStoredUsers()

@@ -5,6 +5,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.admission.Admission;
 import io.carillon.admission.Denial;
+import io.carillon.admission.Principals;
 import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.loop.OnEventLoop;
@@ -25,6 +26,7 @@ import io.carillon.net.loop.PublishPacer;
 import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.TransientLink;
+import io.carillon.record.Principal;
 import io.carillon.session.DropRecord;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.ProtocolViolation;
@@ -232,7 +234,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 packet.retain()
                                 || broker.sessions().hasSinks()
                                 || admission.delays().appliesTo(packet.message().topic())
-                        ? client.principal()
+                        ? principal(packet)
                         : null);
     }
 
@@ -374,5 +376,12 @@ public final class PublishFlow implements AckQueue.Sink {
 
     public List<PublishTarget> recentPublishes() {
         return routes.used();
+    }
+
+    /** Only retained and delayed messages are authorized again later. */
+    private Principal principal(Publish packet) {
+        return packet.retain() || packet.message().topic().isReserved()
+                ? Principals.ofAuthor(broker.access(), client.identity())
+                : client.principal();
     }
 }

@@ -11,16 +11,23 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface PublishRights {
     /** No right is ever withdrawn. */
-    PublishRights UNCHANGED = (_, _, _, _) -> true;
+    PublishRights UNCHANGED = (_, _, _, _, _) -> CompletableFuture.completedFuture(true);
 
-    boolean mayPublish(Author author, Topic topic, QoS qos, boolean retain);
-
-    /** The same for a retained message, which can wait for a read of its author's permissions. */
-    default CompletableFuture<Boolean> mayRetain(Author author, Topic topic, QoS qos) {
-        return CompletableFuture.completedFuture(mayPublish(author, topic, qos, true));
+    enum Kind {
+        /** A will without a delay, which reports the end of its connection. */
+        WILL,
+        /** A delayed message, or a will with a delay. */
+        DELAYED,
+        RETAINED
     }
 
-    /** True if no check is needed at the moment. */
+    /**
+     * Completes on any thread. Fails if the author's account cannot be read now: ask again later.
+     */
+    CompletableFuture<Boolean> mayPublish(
+            Kind kind, Author author, Topic topic, QoS qos, boolean retain);
+
+    /** True if retained messages need no check at the moment. */
     default boolean allowsAll() {
         return false;
     }

@@ -275,7 +275,13 @@ public final class Attachments {
     /** One connection at a time is told anything [MQTT-3.1.4-3] [MQTT3-3.1.4-2]. */
     private void fenced(Client client, long attachment, Runnable answer) {
         if (client.channel != null && client.attachment == attachment) {
-            barrier.whenEnded(client.id, answer);
+            barrier.whenEnded(
+                    client.id,
+                    () -> {
+                        if (client.channel != null && client.attachment == attachment) {
+                            sessions.afterWillChecks(client.id, answer);
+                        }
+                    });
         }
     }
 

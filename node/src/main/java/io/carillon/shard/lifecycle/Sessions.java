@@ -461,6 +461,11 @@ public final class Sessions implements EvictedSessions.Host {
         return wills.isSpent(caller);
     }
 
+    /** Runs the task once no will of the client waits for authorization. */
+    void afterWillChecks(String clientId, Runnable task) {
+        wills.afterChecks(clientId, task);
+    }
+
     /** Publishes the will of a client, if it has one. */
     void publishWill(Client client) {
         SessionRow due = takeWill(client, shard.now());

@@ -14,6 +14,7 @@ import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.FeatureKeys;
@@ -21,7 +22,11 @@ import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Cursor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +48,7 @@ public final class DelayedMessages {
     private final FeatureKeys keys;
     private long count;
     private long nextWarningMillis;
+    private boolean authorizing;
 
     /** No message sorts before this one, so reads skip the tombstones of published ones. */
     private DelayedId first = DelayedId.FIRST;
@@ -123,7 +129,8 @@ public final class DelayedMessages {
 
     /** Moves one batch of due messages, unless the outbox has enough to do. */
     public void releaseDue() {
-        if (quota.isEmpty()
+        if (authorizing
+                || quota.isEmpty()
                 || outbox.size() > ShardOutbox.BATCH_MAX
                 || !isDue(first)
                 || !shard.journal().takesMore()) {
@@ -131,17 +138,58 @@ public final class DelayedMessages {
         }
         List<Entry> page = page(first);
         List<Entry> due = page.stream().takeWhile(entry -> isDue(entry.id())).toList();
-        if (!due.isEmpty()) {
-            List<PendingMessage> allowed =
-                    due.stream().map(Entry::row).filter(this::isAuthorized).toList();
-            remove(due, allowed);
-            shard.metrics().delayedPublished.add(allowed.size());
-            shard.metrics().delayedNotAuthorized.add(due.size() - allowed.size());
-            first = due.getLast().id();
-            shard.onceStored(this::releaseDue);
+        if (!page.isEmpty()) {
+            first = page.getFirst().id();
         }
-        if (due.size() < page.size()) {
-            first = page.get(due.size()).id();
+        if (due.isEmpty()) {
+            return;
+        }
+        Map<DelayedId, CompletableFuture<Boolean>> checks = new HashMap<>();
+        due.forEach(entry -> checks.put(entry.id(), authorize(entry.row())));
+        CompletableFuture<?> all =
+                CompletableFuture.allOf(checks.values().toArray(CompletableFuture<?>[]::new));
+        if (all.isDone()) {
+            release(due, checks);
+        } else {
+            authorizing = true;
+            var _ = all.whenComplete((_, _) -> shard.later(() -> authorized(checks)));
+        }
+    }
+
+    private void authorized(Map<DelayedId, CompletableFuture<Boolean>> checks) {
+        authorizing = false;
+        if (shard.journal().takesMore()) {
+            release(page(first), checks); // read again, since some may have been canceled
+        }
+    }
+
+    /**
+     * Stops before a message whose author's account could not be read; the next tick retries it.
+     */
+    private void release(List<Entry> page, Map<DelayedId, CompletableFuture<Boolean>> checks) {
+        List<Entry> decided = new ArrayList<>();
+        List<PendingMessage> allowed = new ArrayList<>();
+        for (Entry entry : page) {
+            CompletableFuture<Boolean> check = checks.get(entry.id());
+            if (check == null || check.isCompletedExceptionally()) {
+                break;
+            }
+            decided.add(entry);
+            if (check.join()) {
+                allowed.add(entry.row());
+            } else {
+                LOG.info(
+                        "dropping a delayed message of client {}: it may no longer publish to {}",
+                        Objects.requireNonNull(entry.row().author()).clientId(),
+                        entry.row().message().topic());
+            }
+        }
+        if (!decided.isEmpty()) {
+            remove(decided, allowed);
+            shard.metrics().delayedPublished.add(allowed.size());
+            shard.metrics().delayedNotAuthorized.add(decided.size() - allowed.size());
+            first = decided.getLast().id();
+            shard.onceStored(this::releaseDue);
         }
     }
 
@@ -149,18 +197,17 @@ public final class DelayedMessages {
         return id.dueMillis() <= shard.clock().earliestMillis();
     }
 
-    private boolean isAuthorized(PendingMessage row) {
+    private CompletableFuture<Boolean> authorize(PendingMessage row) {
         Author author = row.author();
-        if (author == null
-                || shard.rights()
-                        .mayPublish(author, row.message().topic(), row.qos(), row.retain())) {
-            return true;
-        }
-        LOG.info(
-                "dropping a delayed message of client {}: it may no longer publish to {}",
-                author.clientId(),
-                row.message().topic());
-        return false;
+        return author == null
+                ? CompletableFuture.completedFuture(true)
+                : shard.rights()
+                        .mayPublish(
+                                PublishRights.Kind.DELAYED,
+                                author,
+                                row.message().topic(),
+                                row.qos(),
+                                row.retain());
     }
 
     private void remove(List<Entry> entries, List<PendingMessage> publish) {

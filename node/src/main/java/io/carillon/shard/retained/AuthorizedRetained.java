@@ -67,6 +67,11 @@ public record AuthorizedRetained(RetainedSource source, PublishRights rights)
         Author author = row.author();
         return author == null
                 ? CompletableFuture.completedFuture(true)
-                : rights.mayRetain(author, row.message().topic(), row.qos());
+                : rights.mayPublish(
+                        PublishRights.Kind.RETAINED,
+                        author,
+                        row.message().topic(),
+                        row.qos(),
+                        true);
     }
 }

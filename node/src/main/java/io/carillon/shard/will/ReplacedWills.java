@@ -25,6 +25,7 @@ public final class ReplacedWills {
     /** Keeps a will, which is stored in a row of its own, until its connection has ended. */
     public void await(SessionRow will) {
         wills.due(will);
+        wills.prefetch(will);
         waiting.put(will.attachment(), StoredWills.connected(will));
         shard.schedule(shard.settings().reattachMillis(), () -> timedOut(will));
     }

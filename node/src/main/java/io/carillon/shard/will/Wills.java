@@ -2,7 +2,6 @@ package io.carillon.shard.will;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
-import io.carillon.record.Author;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
@@ -35,10 +34,12 @@ public final class Wills {
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final ShardContext shard;
     private final EndedConnections endedConnections = new EndedConnections();
+    private final WillChecks checks;
     private long ticks;
 
     public Wills(ShardContext shard) {
         this.shard = shard;
+        this.checks = new WillChecks(shard);
     }
 
     /**
@@ -70,6 +71,7 @@ public final class Wills {
         }
         SharedSelection selection = selection(row, will);
         if (shard.settings().isClustered()) {
+            prefetch(row);
             // Or another leader knows better.
             shard.journal().whenDurable(() -> route(row, will, selection));
             return;
@@ -90,14 +92,27 @@ public final class Wills {
     }
 
     private void route(SessionRow row, Will will, SharedSelection selection) {
-        if (!mayPublish(row, will)) {
-            LOG.info(
-                    "the will of client {} is not published: it may not publish to {} any more",
-                    row.clientId(),
-                    will.message().topic());
-            forget(row);
-            return;
-        }
+        checks.check(
+                row,
+                will,
+                result -> {
+                    switch (result) {
+                        case ALLOWED -> send(row, will, selection);
+                        case DENIED -> deny(row, will);
+                        case UNKNOWN -> postpone(row, selection, false);
+                    }
+                });
+    }
+
+    private void deny(SessionRow row, Will will) {
+        LOG.info(
+                "the will of client {} is not published: it may not publish to {} any more",
+                row.clientId(),
+                will.message().topic());
+        shard.whenWritable(() -> forget(row));
+    }
+
+    private void send(SessionRow row, Will will, SharedSelection selection) {
         shard.metrics().wills.increment();
         // [MQTT-3.1.2-14] [MQTT-3.1.2-15] [MQTT3-3.1.2-16] [MQTT3-3.1.2-17]
         shard.publisher()
@@ -170,14 +185,17 @@ public final class Wills {
         }
     }
 
-    /** Access rules may have changed since CONNECT. */
-    private boolean mayPublish(SessionRow row, Will will) {
-        return shard.rights()
-                .mayPublish(
-                        new Author(row.clientId(), row.principal()),
-                        shard.settings().features().delayed().finalTopic(will.message().topic()),
-                        will.qos(),
-                        will.retain());
+    /** Starts to read the author's account for a will that is about to be due. */
+    void prefetch(SessionRow row) {
+        Will will = row.will();
+        if (will != null) {
+            checks.check(row, will, _ -> {});
+        }
+    }
+
+    /** Runs the task once no will of the client waits for authorization. */
+    public void afterChecks(String clientId, Runnable task) {
+        checks.afterChecks(clientId, task);
     }
 
     /**

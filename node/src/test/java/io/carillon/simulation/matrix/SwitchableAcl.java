@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Author;
 import io.carillon.shard.api.PublishRights;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Allows everything, until publishers or receivers lose the topics under test. */
@@ -49,8 +50,10 @@ final class SwitchableAcl implements Authorizer, PublishRights {
     }
 
     @Override
-    public boolean mayPublish(Author author, Topic topic, QoS qos, boolean retain) {
-        return allows(author.principal().userName(), topic.name());
+    public CompletableFuture<Boolean> mayPublish(
+            Kind kind, Author author, Topic topic, QoS qos, boolean retain) {
+        return CompletableFuture.completedFuture(
+                allows(author.principal().userName(), topic.name()));
     }
 
     @Override

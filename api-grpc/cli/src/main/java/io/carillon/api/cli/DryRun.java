@@ -6,13 +6,15 @@ import io.carillon.api.v1.AccessChange;
 import io.carillon.api.v1.AccessImpact;
 import io.carillon.api.v1.PutUserResponse;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The option {@code --dry-run} of changes to users and permissions, and their output. */
 final class DryRun {
     @Option(
             names = "--dry-run",
-            description = "Change nothing; list the connected clients that would lose access.")
+            description =
+                    "Change nothing; list who would gain or lose access, and the affected queues and retained messages.")
     boolean enabled;
 
     void report(Carillonctl ctl, AccessChange change, String done) {
@@ -27,7 +29,7 @@ final class DryRun {
         report(ctl, change, change.getChanged(), change.getImpact(), done);
     }
 
-    private void report(
+    void report(
             Carillonctl ctl, Message response, boolean changed, AccessImpact impact, String done) {
         if (!enabled || !changed) {
             ctl.out().done(response, changed ? done : "Nothing to change.");
@@ -41,8 +43,17 @@ final class DryRun {
                                     + "; check cluster status or raise --timeout.");
         }
         String summary =
-                "Dry run. Connected clients that would lose access: " + impact.getClients();
-        if (impact.getClients() == 0) {
+                "Dry run. Connected clients that would lose access: "
+                        + impact.getClients()
+                        + impact.getTotalsList().stream()
+                                .map(
+                                        total ->
+                                                ". "
+                                                        + total.getDescription()
+                                                        + ": "
+                                                        + total.getCount())
+                                .collect(Collectors.joining());
+        if (impact.getClients() == 0 && impact.getEffectsCount() == 0) {
             ctl.out().done(response, summary);
             return;
         }
@@ -57,8 +68,22 @@ final class DryRun {
                                         loss.getAction(),
                                         loss.getTopic(),
                                         loss.getBy()));
-        ctl.out().show(response, table);
-        ctl.out().note(summary);
+        ctl.out().show(response, table, effects(impact), new Table("!").row(summary));
+    }
+
+    private static Table effects(AccessImpact impact) {
+        Table table = new Table("KIND", "!USER", "!CLIENT", "CHANGE", "!TOPIC", ">QUEUED", "!BY");
+        for (AccessImpact.Effect each : impact.getEffectsList()) {
+            table.row(
+                    each.getKind(),
+                    each.getUser().isEmpty() ? "(anonymous)" : each.getUser(),
+                    each.getClientId(),
+                    (each.getGained() ? "gains " : "loses ") + each.getAction(),
+                    each.getTopic(),
+                    each.getKind().equals("queue") ? Long.toString(each.getQueuedMessages()) : "",
+                    each.getBy());
+        }
+        return table;
     }
 
     static void noteLagging(Carillonctl ctl, List<String> nodes) {

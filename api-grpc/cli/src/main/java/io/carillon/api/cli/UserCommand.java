@@ -6,6 +6,7 @@ import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.ChangedNode;
+import io.carillon.api.v1.GetCallerRequest;
 import io.carillon.api.v1.GetUserRequest;
 import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.ListUsersResponse;
@@ -283,11 +284,32 @@ final class UserCommand {
     @Command(description = "Removes a user and disconnects its clients.")
     int remove(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Don't ask.") boolean yes) {
+            @Option(names = "--yes", description = "Don't ask.") boolean yes,
+            @Mixin DryRun dryRun) {
+        if (dryRun.enabled) {
+            return previewRemoval(name, dryRun);
+        }
         ctl.ask(yes, "Removing the user " + name + " disconnects its clients");
         return tell(
                 stub().removeUser(RemoveUserRequest.newBuilder().setName(name).build()),
                 "User " + name + " is removed");
+    }
+
+    private int previewRemoval(String name, DryRun dryRun) {
+        // A release without this call would ignore dry_run, and remove the user.
+        if (stub().getCaller(GetCallerRequest.getDefaultInstance()).getCallsList().stream()
+                .noneMatch(call -> call.endsWith("RevokeUser"))) {
+            throw new Problem(
+                    "this dry run needs the admin role and a node of this release; nothing was changed");
+        }
+        ChangeUserResponse plan =
+                stub().removeUser(
+                                RemoveUserRequest.newBuilder()
+                                        .setName(name)
+                                        .setDryRun(true)
+                                        .build());
+        dryRun.report(ctl, plan, true, plan.getImpact(), "");
+        return 0;
     }
 
     @Command(description = "Reloads the password file on all nodes and reports errors.")

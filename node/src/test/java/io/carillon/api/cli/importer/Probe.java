@@ -38,8 +38,8 @@ public final class Probe implements AutoCloseable {
     /** Connects with a will for the topic {@code will}. */
     public Probe(InetSocketAddress address, String id, @Nullable String user, String password)
             throws IOException {
-        connection = new RawConnection(address, MqttVersion.V5);
-        connection.send(
+        this(
+                address,
                 new Connect(
                         MqttVersion.V5,
                         id,
@@ -49,6 +49,11 @@ public final class Probe implements AutoCloseable {
                         user,
                         user == null ? null : password.getBytes(UTF_8),
                         ConnectProperties.DEFAULT));
+    }
+
+    public Probe(InetSocketAddress address, Connect connect) throws IOException {
+        connection = new RawConnection(address, MqttVersion.V5);
+        connection.send(connect);
         accepted = !connection.expect(Connack.class).reason().isError();
     }
 

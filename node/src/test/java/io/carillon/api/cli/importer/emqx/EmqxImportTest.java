@@ -17,6 +17,7 @@ import io.carillon.api.v1.ImportResult.Outcome;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.UserProperty;
 import io.carillon.auth.Identity;
+import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.PasswordHash;
 import io.carillon.config.auth.AclKeys;
@@ -91,7 +92,8 @@ final class EmqxImportTest {
         assertFalse(imported.rules().whyConnect(Identity.absent("x1", "ann", Set.of())).allowed());
         assertTrue(imported.maySubscribe("root", "#"));
         assertTrue(
-                imported.names(Outcome.LEFT_OUT, "access rule").contains("allow publish $SYS/#"));
+                imported.names(Outcome.LEFT_OUT, "access rule").stream()
+                        .anyMatch(rule -> rule.startsWith("allow publish $SYS/# for {ipaddr, ")));
     }
 
     @Test
@@ -227,6 +229,12 @@ final class EmqxImportTest {
             value = {
                 "{allow, all}.|$x/a|true",
                 "{deny, all}.|$x/a|false",
+                "`{allow, {user, {re, <^(bob|ann)$>}}, all, [<a>]}. {deny, all}.`|a|true",
+                "`{allow, {user, {re, <^bob$|^an>}}, all, [<a>]}. {deny, all}.`|a|true",
+                "`{allow, {user, {re, <^(bob|an)$>}}, all, [<a>]}. {deny, all}.`|a|false",
+                "`{deny, {user, {re, <^bob|nn$>}}, all, [<a>]}.`|a|false",
+                "{allow, {security_profile, legacy}}. {deny, all}.|a|false",
+                "{deny, {security_profile, hardened}}.|a|false",
                 "{deny, all, all, [<#>]}.|$SYS/a|false",
                 "{deny, all, subscribe, [{eq, <#>}]}.|$share/g/#|false",
                 "{deny, all, subscribe, [{eq, <#>}]}.|a/#|true",
@@ -248,6 +256,17 @@ final class EmqxImportTest {
                                 + rules.replaceAll("[<>]", "\"")
                                 + "\"\"\"}]}");
         assertEquals(allowed, imported.maySubscribe("ann", filter));
+    }
+
+    @Test
+    void catchAllRulesBecomeDefaults() throws Exception {
+        AclFile rules =
+                settings(
+                                "authorization {no_match = deny, sources = [{type = file, rules = \"\"\"{allow, all, publish, [\"#\"]}. {deny, all}.\"\"\"}]}")
+                        .rules();
+        assertTrue(rules.allowsByDefault());
+        assertEquals(List.of(), rules.catchAlls(true, 1));
+        assertEquals(List.of(), rules.catchAlls(false, 1));
     }
 
     @ParameterizedTest

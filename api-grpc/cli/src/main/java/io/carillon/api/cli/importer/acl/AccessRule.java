@@ -64,6 +64,11 @@ public record AccessRule(
                 : this;
     }
 
+    /** Stored rules and "deny by default" take precedence over it. */
+    public AccessRule asDefault() {
+        return with("default", "true");
+    }
+
     public AccessRule when(String condition) {
         return with("when", condition);
     }

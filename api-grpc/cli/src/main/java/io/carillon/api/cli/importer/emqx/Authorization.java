@@ -143,10 +143,20 @@ final class Authorization {
         return record.at(1) instanceof Term.Tuple key ? key.at(0).number() : 0;
     }
 
-    /** {@code {allow, all}}, or {@code {allow, Who, Action, Topics}}. */
     private void addLine(Term line) {
-        if (line.items().size() == 2 && line.at(1).is("all")) {
-            add(line.at(0), Clients.ALL, line.at(1), List.of(line.at(1)));
+        try {
+            addRule(line);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the rule " + line.source() + " of acl.conf is invalid: " + e.getMessage(), e);
+        }
+    }
+
+    /** {@code {allow, Who}}, or {@code {allow, Who, Action, Topics}}. */
+    private void addRule(Term line) {
+        if (line.items().size() == 2) {
+            Term all = new Term.Atom("all");
+            add(line.at(0), Clients.of(line.at(1)), all, List.of(all));
             return;
         }
         add(

@@ -4,14 +4,16 @@ import io.carillon.api.cli.importer.acl.Who;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The clients that a condition of EMQX selects.
  *
  * @param surely alternatives whose clients all meet the condition
  * @param possibly alternatives that include every client that meets it
+ * @param unsupported for the report: the conditions that have no equivalent, or an empty string
  */
-record Clients(List<Who> surely, List<Who> possibly) {
+record Clients(List<Who> surely, List<Who> possibly, String unsupported) {
     static final Clients ALL = of(Who.EVERYBODY);
 
     /** A condition that ACLs don't have: address, zone, listener, attribute or expression. */
@@ -22,6 +24,14 @@ record Clients(List<Who> surely, List<Who> possibly) {
     /** A regular expression that only names a prefix or a whole text. */
     private static final Pattern SIMPLE = Pattern.compile("\\^([\\w@:/ -]+)(\\$|\\.\\*\\$?)?");
 
+    /** Such as {@code ^(ann|ben)$}: a prefix, the alternatives, and the rest. */
+    private static final Pattern ALTERNATION =
+            Pattern.compile("(\\^[^()|]*)\\((?:\\?:)?([^()]*)\\)([^()|]*)");
+
+    Clients(List<Who> surely, List<Who> possibly) {
+        this(surely, possibly, "");
+    }
+
     static Clients of(Who who) {
         return who.conditions().containsValue("")
                 ? new Clients(List.of(), List.of())
@@ -29,6 +39,13 @@ record Clients(List<Who> surely, List<Who> possibly) {
     }
 
     static Clients of(Term condition) {
+        Clients clients = translate(condition);
+        return clients.isExact()
+                ? clients
+                : new Clients(clients.surely, clients.possibly, " for " + condition.source());
+    }
+
+    private static Clients translate(Term condition) {
         if (condition.is("all")) {
             return ALL;
         }
@@ -46,6 +63,23 @@ record Clients(List<Who> surely, List<Who> possibly) {
     }
 
     static Clients matching(boolean user, String expression) {
+        Matcher group = ALTERNATION.matcher(expression);
+        List<String> branches =
+                group.matches()
+                        ? Stream.of(group.group(2).split("\\|", -1))
+                                .limit(ALTERNATIVES_MAX + 1L)
+                                .map(each -> group.group(1) + each + group.group(3))
+                                .toList()
+                        : List.of(expression.split("\\|", -1));
+        // A quantifier behind the group must not attach to the end of a branch.
+        if (branches.size() > ALTERNATIVES_MAX || expression.contains(")*")) {
+            return UNKNOWN;
+        }
+        Clients clients = anyOf(branches.stream().map(each -> matchingSimple(user, each)).toList());
+        return clients.isExact() ? clients : UNKNOWN;
+    }
+
+    private static Clients matchingSimple(boolean user, String expression) {
         Matcher simple = SIMPLE.matcher(expression);
         if (!simple.matches()) {
             return UNKNOWN;
@@ -81,7 +115,8 @@ record Clients(List<Who> surely, List<Who> possibly) {
                 possibly.stream()
                         .flatMap(
                                 one -> other.possibly.stream().map(two -> one.and(two).orElse(one)))
-                        .toList());
+                        .toList(),
+                unsupported + other.unsupported);
     }
 
     boolean isExact() {

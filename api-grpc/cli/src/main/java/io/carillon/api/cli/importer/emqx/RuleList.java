@@ -79,17 +79,23 @@ final class RuleList {
             if (given.allows()) {
                 findings.dropped(
                         KIND,
-                        given.text(),
+                        given.text() + clients.unsupported(),
                         "its condition on the client, such as an address, is not supported");
             } else {
                 findings.loses(
                         KIND,
-                        given.text(),
+                        given.text() + clients.unsupported(),
                         "denies without its condition on the client, which is not supported");
             }
         }
         for (Who who : given.allows() ? clients.surely() : clients.possibly()) {
-            add(given.withWho(who), literal);
+            boolean catchAll =
+                    clients.isExact()
+                            && who.equals(Who.EVERYBODY)
+                            && !literal
+                            && given.options().isEmpty()
+                            && (given.filter() == null || given.filter().equals("#"));
+            add(catchAll ? given.asDefault() : given.withWho(who), literal);
         }
     }
 

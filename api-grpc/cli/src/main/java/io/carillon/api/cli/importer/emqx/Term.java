@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A value of Erlang. Asking for what it is not is an {@link IllegalArgumentException}. */
 sealed interface Term {
@@ -78,6 +79,20 @@ sealed interface Term {
 
     default String text() {
         return this instanceof Atom(String name) ? name : bytes().toStringUtf8();
+    }
+
+    /** As acl.conf would have it, for messages. */
+    default String source() {
+        return switch (this) {
+            case Atom atom -> atom.name();
+            case Int number -> Long.toString(number.value());
+            case Binary _ -> '"' + text() + '"';
+            case Tuple _ ->
+                    items().stream().map(Term::source).collect(Collectors.joining(", ", "{", "}"));
+            case Sequence _ ->
+                    items().stream().map(Term::source).collect(Collectors.joining(", ", "[", "]"));
+            case Dictionary _, Opaque _ -> "...";
+        };
     }
 
     private IllegalArgumentException unexpected(String expected) {

@@ -104,7 +104,13 @@ final class DynamicSecurity {
             if (action == Action.SUBSCRIBE) {
                 acl.add(new AccessRule(who, false, action, "$CONTROL/#"));
             }
-            acl.add(new AccessRule(who, true, action, null));
+            AccessRule rule = new AccessRule(who, true, action, null);
+            // A subscription alone opens nothing if receive rules filter its messages.
+            boolean opensTopics =
+                    action == Action.PUBLISH
+                            || (action == Action.SUBSCRIBE
+                                    && allowedByDefault.contains(Action.RECEIVE));
+            acl.add(opensTopics ? rule.asDefault() : rule);
         }
     }
 

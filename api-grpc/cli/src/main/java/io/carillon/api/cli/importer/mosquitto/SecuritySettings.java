@@ -234,7 +234,7 @@ final class SecuritySettings {
             }
             dynamic(source).addTo(acl);
         }
-        acl.add(new AccessRule(Who.EVERYBODY, false, Action.UNSUBSCRIBE, null));
+        acl.add(new AccessRule(Who.EVERYBODY, false, Action.UNSUBSCRIBE, null).asDefault());
         return acl.toFile();
     }
 

@@ -1,6 +1,7 @@
-package io.carillon.admin.user;
+package io.carillon.admin.impact;
 
 import io.carillon.admin.reply.Await;
+import io.carillon.admission.Admission;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ClientParts;
 import io.carillon.api.between.DescribeClients;
@@ -10,10 +11,7 @@ import io.carillon.api.v1.AccessImpact;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Subscription;
 import io.carillon.api.v1.Will;
-import io.carillon.auth.Access;
-import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
-import io.carillon.auth.stored.ProposedChange;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -26,37 +24,32 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Finds this node's clients that use a permission which a proposed change removes. */
-final class ImpactScan {
+/** Finds this node's clients that would gain a permission, or lose one that they use. Blocks. */
+public final class ConnectionScan {
     private static final int BATCH = 200;
-    private static final int LOSSES_PER_CLIENT_MAX = 10;
-    private static final int BYTES_MAX = 256 << 10;
 
+    private final AccessDiff diff;
+    private final ImpactReport report;
     private final NodeFanOut nodes;
     private final ConnectionAdmin connections;
-    private final Access access;
-    private final ProposedChange change;
-    private final AccessImpact.Builder impact = AccessImpact.newBuilder();
     private boolean incomplete;
-    private long bytes;
 
-    ImpactScan(
-            NodeFanOut nodes, ConnectionAdmin connections, Access access, ProposedChange change) {
+    public ConnectionScan(
+            AccessDiff diff, ImpactReport report, NodeFanOut nodes, ConnectionAdmin connections) {
+        this.diff = diff;
+        this.report = report;
         this.nodes = nodes;
         this.connections = connections;
-        this.access = access;
-        this.change = change;
     }
 
-    AccessImpact run(long budgetMillis) throws Refused {
-        Deadline end = Deadline.after(budgetMillis, TimeUnit.MILLISECONDS);
+    /** Returns whether all clients were checked. */
+    public boolean run(Deadline end) throws Refused {
         List<Identity> clients = new ArrayList<>();
         connections.forEach(
                 client -> {
-                    if (change.concerns(client)
+                    if (diff.change.concerns(client.userName())
                             && QueueKind.reservedFor(client.clientId()) != QueueKind.BRIDGE) {
                         clients.add(client);
                     }
@@ -66,10 +59,7 @@ final class ImpactScan {
         for (; next < clients.size() && !end.isExpired(); next += BATCH) {
             check(clients.subList(next, Math.min(clients.size(), next + BATCH)));
         }
-        if (incomplete || next < clients.size()) {
-            impact.addIncompleteNodes(nodes.self());
-        }
-        return impact.build();
+        return !incomplete && next >= clients.size() && !diff.isTruncated();
     }
 
     private void check(List<Identity> clients) throws Refused {
@@ -78,22 +68,27 @@ final class ImpactScan {
         Map<String, List<Client>> sessions = sessions(ids);
         for (int i = 0; i < clients.size(); i++) {
             Identity client = clients.get(i);
-            List<AccessImpact.Loss> losses =
+            String withdrawn = diff.change.whyWithdrawn(client);
+            String disconnected =
+                    withdrawn == null
+                            ? diff.after.access().whyLockedOut(diff.change.apply(client))
+                            : withdrawn;
+            if (disconnected != null) {
+                report.addLosses(List.of(loss(client, "connect", "", disconnected)));
+                continue;
+            }
+            report.addLosses(
                     losses(
                             client,
                             Await.answer(published.get(i)),
-                            sessions.getOrDefault(client.clientId(), List.of()));
-            if (!losses.isEmpty()) {
-                impact.setClients(impact.getClients() + 1);
-                losses.stream().distinct().limit(LOSSES_PER_CLIENT_MAX).forEach(this::report);
-            }
-        }
-    }
-
-    private void report(AccessImpact.Loss loss) {
-        if (impact.getLossesCount() < DryRuns.LOSSES_MAX && bytes < BYTES_MAX) {
-            impact.addLosses(loss);
-            bytes += loss.getSerializedSize();
+                            sessions.getOrDefault(client.clientId(), List.of())));
+            report.add(
+                    ImpactReport.Kind.CLIENT,
+                    client,
+                    0,
+                    diff.permissions(client).stream()
+                            .filter(AccessDiff.Difference::gained)
+                            .toList());
         }
     }
 
@@ -124,10 +119,7 @@ final class ImpactScan {
 
     private List<AccessImpact.Loss> losses(
             Identity client, List<PublishTarget> published, List<Client> parts) {
-        String disconnected = change.whyDisconnected(client);
-        if (disconnected != null) {
-            return List.of(loss(client, "connect", "", disconnected));
-        }
+
         List<AccessImpact.Loss> losses = new ArrayList<>();
         published.forEach(target -> checkPublish(client, "publish", target, losses));
         for (Client part : parts) {
@@ -148,26 +140,38 @@ final class ImpactScan {
 
     private void checkPublish(
             Identity client, String action, PublishTarget target, List<AccessImpact.Loss> losses) {
-        AccessDecision after =
-                change.authorizer()
-                        .whyPublish(
-                                change.apply(client),
-                                target.topic(),
-                                target.qos(),
-                                target.retain());
-        if (!after.allowed() && target.isAllowed(access, client)) {
-            losses.add(loss(client, action, target.topic().name(), after.by()));
-        }
+        diff.compare(
+                        client,
+                        action,
+                        target.topic().name(),
+                        (side, who) ->
+                                Admission.whyPublish(
+                                        side.access(),
+                                        who,
+                                        target.topic(),
+                                        target.qos(),
+                                        target.retain()))
+                .filter(each -> !each.gained())
+                .ifPresent(each -> losses.add(loss(client, action, each.topic(), each.by())));
     }
 
     private void checkSubscription(
             Identity client, Subscription subscription, List<AccessImpact.Loss> losses) {
         TopicFilter filter = TopicFilter.of(subscription.getFilter());
         QoS qos = QoS.of(subscription.getQos());
-        AccessDecision after = change.authorizer().whySubscribe(change.apply(client), filter, qos);
-        if (!after.allowed() && access.maySubscribe(client, filter, qos)) {
-            losses.add(loss(client, "subscribe", filter.text(), after.by()));
-        }
+        // An ACL that filters deliveries may go on granting the subscription.
+        diff.compare(
+                        client,
+                        "subscribe",
+                        filter.text(),
+                        (side, who) -> side.access().whySubscribe(who, filter, qos))
+                .filter(each -> !each.gained())
+                .or(
+                        () ->
+                                diff.deliveries(client, List.of(filter)).stream()
+                                        .filter(each -> !each.gained())
+                                        .findFirst())
+                .ifPresent(each -> losses.add(loss(client, "subscribe", filter.text(), each.by())));
     }
 
     private AccessImpact.Loss loss(Identity client, String action, String topic, String by) {

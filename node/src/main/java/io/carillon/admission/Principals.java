@@ -1,0 +1,142 @@
+package io.carillon.admission;
+
+import io.carillon.auth.Access;
+import io.carillon.auth.Grant;
+import io.carillon.auth.Identity;
+import io.carillon.auth.Proof;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Principal;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records what authorization needs to know about a login in the {@link Principal} of a session or
+ * stored message, and reads it back. The facts are pseudo-groups that begin with U+0000, which all
+ * releases store and no rule matches.
+ */
+public final class Principals {
+    private static final String FACT = "\0";
+    private static final String PASSWORD = FACT + "p";
+
+    /**
+     * The plain groups include the stored user's; only {@link #CLAIMED_GROUP} ones are permanent.
+     */
+    private static final String STORED_GROUPS = FACT + "s";
+
+    private static final String CLAIMED_GROUP = FACT + "g";
+    private static final String LISTENER = FACT + "l";
+    private static final String TOKEN_FILTERS = FACT + "t";
+    private static final String TOKEN_TOO_LARGE = FACT + "x";
+    private static final int TOKEN_FILTERS_LENGTH_MAX = 512;
+    private static final InetSocketAddress NO_ADDRESS =
+            InetSocketAddress.createUnresolved("offline", 0);
+
+    private record PastLogin(boolean anonymous, boolean password) implements Proof {
+        @Override
+        public @Nullable String whyWithdrawn() {
+            return null;
+        }
+
+        @Override
+        public boolean isAnonymous() {
+            return anonymous;
+        }
+
+        @Override
+        public boolean isPassword() {
+            return password;
+        }
+    }
+
+    private Principals() {}
+
+    /** For a retained or delayed message. */
+    public static Principal ofAuthor(Access access, Identity client) {
+        return principal(client, facts(access, client));
+    }
+
+    /** Also records the topics that the client's token lets it read. */
+    public static Principal ofSession(Access access, Identity client) {
+        Set<String> facts = facts(access, client);
+        List<TopicFilter> readable = client.grant().subscribe();
+        if (readable != null) {
+            String filters =
+                    readable.stream().map(TopicFilter::text).collect(Collectors.joining(FACT));
+            facts.add(
+                    filters.length() > TOKEN_FILTERS_LENGTH_MAX
+                            ? TOKEN_TOO_LARGE
+                            : TOKEN_FILTERS + filters);
+        }
+        return principal(client, facts);
+    }
+
+    private static Principal principal(Identity client, Set<String> facts) {
+        return client.userName() == null && facts.isEmpty()
+                ? Principal.ANONYMOUS
+                : new Principal(client.userName(), facts);
+    }
+
+    private static Set<String> facts(Access access, Identity client) {
+        Set<String> facts = new HashSet<>(client.grant().groups());
+        facts.removeIf(group -> group.startsWith(FACT));
+        if (facts.addAll(client.account().groups())) {
+            facts.add(STORED_GROUPS);
+            client.grant().groups().forEach(group -> facts.add(CLAIMED_GROUP + group));
+        }
+        if (client.proof().isPassword() && access.accounts().hasPassword(client)) {
+            facts.add(PASSWORD);
+        }
+        if (access.listeners().contains(client.listener())) {
+            facts.add(LISTENER + client.listener());
+        }
+        return facts;
+    }
+
+    /** Whether the client's token limited its topics, but listed too many to record. */
+    public static boolean lacksTokenFilters(Principal principal) {
+        return principal.groups().contains(TOKEN_TOO_LARGE);
+    }
+
+    /** The client as it logged in, without its stored account. */
+    public static Identity identity(String clientId, Principal principal) {
+        Set<String> facts = principal.groups();
+        Set<String> groups = new HashSet<>();
+        String listener = "";
+        List<TopicFilter> readable = null;
+        for (String fact : facts) {
+            if (fact.startsWith(CLAIMED_GROUP)) {
+                groups.add(fact.substring(CLAIMED_GROUP.length()));
+            } else if (fact.startsWith(LISTENER)) {
+                listener = fact.substring(LISTENER.length());
+            } else if (fact.startsWith(TOKEN_FILTERS)) {
+                readable = filters(fact.substring(TOKEN_FILTERS.length()));
+            } else if (!fact.startsWith(FACT) && !facts.contains(STORED_GROUPS)) {
+                groups.add(fact);
+            }
+        }
+        return new Identity(
+                clientId,
+                principal.userName(),
+                null,
+                NO_ADDRESS,
+                listener,
+                new Grant(groups, null, readable, null),
+                new PastLogin(principal.userName() == null, facts.contains(PASSWORD)));
+    }
+
+    private static List<TopicFilter> filters(String joined) {
+        try {
+            return joined.isEmpty()
+                    ? List.of()
+                    : Stream.of(joined.split(FACT, -1)).map(TopicFilter::of).toList();
+        } catch (InvalidTopic _) {
+            return List.of();
+        }
+    }
+}
