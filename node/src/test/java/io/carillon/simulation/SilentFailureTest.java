@@ -42,6 +42,13 @@ class SilentFailureTest {
                 () -> clients.stream().allMatch(SimClient::isSubscribed));
     }
 
+    private void assertMembersFor(int millis, int members) {
+        for (int passed = 0; passed < millis; passed += 50) {
+            simulation.pass(50);
+            healthy.forEach(node -> assertEquals(members, node.running().members.present().size()));
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void sessionsPublishersAndNewSubscribersAreServedInTime(long seed) {
@@ -60,7 +67,8 @@ class SilentFailureTest {
                                 && clients.stream().allMatch(SimClient::isIn));
 
         assertEquals(1, simulation.ledger().accepted());
-        simulation.pass(5_000);
+        assertMembersFor(2_500, 2);
+        simulation.pass(2_500);
         simulation.await("the node is back", 5_000, simulation::allReady);
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
         new Promises(simulation.world(), simulation.ledger(), clients).connections();
@@ -74,10 +82,7 @@ class SilentFailureTest {
         faulty.pause(3_000);
         publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
 
-        for (int millis = 0; millis < 8_000; millis += 50) {
-            simulation.pass(50);
-            healthy.forEach(node -> assertEquals(3, node.running().members.present().size()));
-        }
+        assertMembersFor(8_000, 3);
 
         assertTrue(clients.stream().allMatch(each -> each.isIn() && !each.book.got.isEmpty()));
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));

@@ -230,7 +230,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         Heartbeat last = lastHeartbeats.get(node);
         return last == null || !last.from().equals(incarnation)
                 ? -1
-                : nowMillis() - last.receivedMillis() - usedBy(node, terms).millis();
+                : nowMillis() - last.receivedMillis() - usedBy(self, terms).millis();
     }
 
     /** True if a quorum has recently agreed on a view without the node. */

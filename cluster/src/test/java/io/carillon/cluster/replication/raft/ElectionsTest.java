@@ -183,6 +183,18 @@ class ElectionsTest {
     }
 
     @Test
+    void aLargeEntryMayStallTheLinksButABrokenLinkStillStartsTheElection() {
+        TestGroup.Node leader = leaderWithLargeEntry();
+        group.pass(300);
+        group.silent.add(leader.number);
+        group.pass(2_000);
+        assertEquals(1, leaderships());
+        group.nodes.forEach(node -> node.log.unreachable(leader.id));
+        group.pass(700);
+        assertEquals(2, leaderships());
+    }
+
+    @Test
     void aHungLoopLosesItsShardDespiteKeepAlive() {
         settledLeader().stalledUntilMillis = Long.MAX_VALUE;
         group.nodes.forEach(node -> node.log.keepAliveFrom(links));

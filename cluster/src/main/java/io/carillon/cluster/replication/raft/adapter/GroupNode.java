@@ -51,6 +51,9 @@ public final class GroupNode {
 
     private static final int SILENT_TIMEOUTS = 5;
 
+    /** Large entries also delay the links, which carry the heartbeats. */
+    private static final int LARGE_ENTRY_SLOWDOWN = 4;
+
     private final RaftNodeImpl node;
     private final LoopExecutor executor;
     private final ScaledClock clock;
@@ -62,6 +65,7 @@ public final class GroupNode {
     private @Nullable LeaderState markedState;
     private long markedIndex;
     private int adaptedTerm;
+    private boolean writesLargeEntries;
 
     public GroupNode(
             RaftNode.RaftNodeBuilder builder,
@@ -120,12 +124,18 @@ public final class GroupNode {
         executor.close();
     }
 
-    /** At each heartbeat: adapts the timeouts to how stable the leadership is. */
-    public void adaptTimeouts() {
+    /** At each heartbeat: adapts the timeouts to the load, and to how stable the leadership is. */
+    public void adaptTimeouts(boolean largeEntries) {
+        writesLargeEntries = largeEntries;
+        adaptTimeouts();
+    }
+
+    private void adaptTimeouts() {
         if (hearsLeader()) {
             adaptedTerm = term();
             electionTimer.led(term());
-            clock.slowDown(leadsBareQuorum() ? ElectionBackoff.FACTOR_MAX : backoffFactor());
+            int factor = Math.max(backoffFactor(), writesLargeEntries ? LARGE_ENTRY_SLOWDOWN : 1);
+            clock.slowDown(leadsBareQuorum() ? ElectionBackoff.FACTOR_MAX : factor);
         }
     }
 
@@ -171,7 +181,7 @@ public final class GroupNode {
      */
     public void suspectLeader() {
         long remaining =
-                TimeUnit.SECONDS.toMillis(ElectionTimer.SUSPECT_HEARTBEATS) / backoffFactor();
+                TimeUnit.SECONDS.toMillis(ElectionTimer.SUSPECT_HEARTBEATS) / clock.slowdown();
         clock.advance(silenceMillisMax - remaining);
         electionTimer.suspect();
     }

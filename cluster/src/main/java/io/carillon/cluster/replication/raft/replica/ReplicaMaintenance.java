@@ -71,7 +71,8 @@ final class ReplicaMaintenance {
     }
 
     void tick() {
-        node.adaptTimeouts();
+        node.adaptTimeouts(
+                largeWrites.allowanceMillis() >= settings.timing().electionTimeoutMillis());
         node.unblockElection();
         node.reassure();
         giveAwayIfDiskIsSlow();
