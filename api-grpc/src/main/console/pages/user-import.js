@@ -69,7 +69,7 @@ export function userImport(view) {
     () => html`<h1>Import users</h1>
     <section>
       <p class="quiet">
-        CSV with a header row, or JSON Lines. Fields: <code>name, password, password_hash, groups, disabled, description</code>.
+        CSV with a header row, JSON Lines or a JSON array. Fields: <code>name, password, password_hash, salt, groups, disabled, description</code>.
         Only the name is required. For large files use <code>carillonctl user import</code>.
       </p>
       <fieldset ?disabled=${busy}>${upload}</fieldset>
@@ -80,7 +80,7 @@ export function userImport(view) {
 }
 
 /** @param {string} text quoted, and marked so that a spreadsheet does not run it as a formula */
-const csvCell = (text) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
+const csvCell = (text) => `"${text.replace(/^'*[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
 
 /** @param {ImportUsersResponse} result */
 const summary = ({
@@ -90,8 +90,10 @@ const summary = ({
   failed,
   errors,
   ignoredFields,
+  warnings,
 }) => html`<p class="notice ${failed ? 'warn' : 'good'}" role="status">
     ${count(created)} created, ${count(updated)} updated, ${count(skipped)} skipped, ${count(failed)} failed.
     ${ignoredFields.length ? `Ignored fields: ${visible(ignoredFields.join(', '))}.` : ''}
   </p>
+  ${warnings.map((each) => html`<p class="notice warn">${visible(each)}</p>`)}
   ${table('Errors', errors, { Line: (each) => each.line, Error: (each) => visible(each.message) }, '')}`;

@@ -10,14 +10,20 @@ import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.http.Route.Form;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.PublishRequest;
+import io.carillon.api.v1.PutAclRequest;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Makes the request of a call from that of HTTP. */
 final class Requests {
     private static final JsonFormat.Parser PARSER = JsonFormat.parser();
+
+    private static final Set<String> MAY_BE_EMPTY =
+            Set.of("pageToken", "page_token", "dryRun", "dry_run", "reason");
 
     private Requests() {}
 
@@ -31,7 +37,11 @@ final class Requests {
             throws Problem {
         String rest = Url.decode(route.value(url.path()));
         boolean takesBoth = route.form() == Form.PUBLISH || route.form() == Form.FIELD;
-        if (route.form() != Form.QUERY && !takesBoth && !url.query().isEmpty()) {
+        // PUT takes the URL that GET has read the rules from.
+        boolean hasScope =
+                route.verb().equals(HttpMethod.PUT) && request instanceof PutAclRequest.Builder;
+        requireValues(route, url);
+        if (route.form() != Form.QUERY && !takesBoth && !hasScope && !url.query().isEmpty()) {
             throw Problem.invalid(
                     "this route takes no query"
                             + (route.form() == Form.BODY
@@ -43,7 +53,15 @@ final class Requests {
         }
         return switch (route.form()) {
             case BODY -> {
-                json(body, request);
+                String text = Url.utf8(body, "the body");
+                json(
+                        text,
+                        JsonBodies.withoutOutputFields(text, request.getDescriptorForType()),
+                        request);
+                for (Map.Entry<String, String> each : url.query()) {
+                    setScope(request, each.getKey(), each.getValue());
+                }
+                JsonBodies.guard(text, request);
                 if (route.field().isPresent()) {
                     setFromPath(request, route.field().get(), rest);
                 }
@@ -54,7 +72,7 @@ final class Requests {
                     set(request, each.getKey(), each.getValue());
                 }
                 if (route.form() == Form.FIELD) {
-                    setFromBody(request, field(request, route.bodyField()), body);
+                    setFromBody(request, field(request, route.bodyField()), body, rest);
                 }
                 if (route.field().isPresent()) {
                     setFromPath(request, route.field().get(), rest);
@@ -81,6 +99,30 @@ final class Requests {
         };
     }
 
+    /**
+     * With an unset variable, {@code ?id=} would select everything and {@code ?force=} mean true.
+     */
+    private static void requireValues(Route route, Url url) throws Problem {
+        if (route.verb().equals(HttpMethod.GET) || route.form() == Form.PUBLISH) {
+            return;
+        }
+        for (String name : url.blank()) {
+            if (!MAY_BE_EMPTY.contains(name)) {
+                throw Problem.invalid(
+                        "the parameter " + name + " is empty; give it a value or omit it");
+            }
+        }
+    }
+
+    private static void setScope(Message.Builder request, String name, String value)
+            throws Problem {
+        if (!Set.of("user", "group").contains(name) || value.isEmpty()) {
+            throw Problem.invalid(
+                    "the query takes only user=NAME or group=NAME; send other fields as JSON in the body");
+        }
+        setFromPath(request, name, value);
+    }
+
     /** Some HTTP clients send an empty object with every request. */
     private static void requireNoBody(Route route, byte[] body) throws Problem {
         if (!Url.utf8(body, "the body").strip().matches("(\\{\\s*})?")) {
@@ -100,17 +142,18 @@ final class Requests {
         return topic;
     }
 
-    private static Message json(byte[] body, Message.Builder request) throws Problem {
-        String text = Url.utf8(body, "the body");
+    private static Message json(String text, String fields, Message.Builder request)
+            throws Problem {
         if (!text.isBlank()) {
-            merge(text, request, "the body");
+            merge(fields, request, "the body");
             LosslessJson.checkText(text);
             LosslessJson.checkEnums(request);
         }
         return request.build();
     }
 
-    private static void setFromBody(Message.Builder request, FieldDescriptor field, byte[] body)
+    private static void setFromBody(
+            Message.Builder request, FieldDescriptor field, byte[] body, String name)
             throws Problem {
         if (request.hasField(field)) {
             throw Problem.invalid(field.getJsonName() + " is the body; remove it from the query");
@@ -120,7 +163,13 @@ final class Requests {
                 switch (field.getJavaType()) {
                     case STRING -> Url.utf8(body, "the body");
                     case BYTE_STRING -> ByteString.copyFrom(body);
-                    default -> json(body, request.newBuilderForField(field));
+                    default -> {
+                        String text = Url.utf8(body, "the body");
+                        yield json(
+                                text,
+                                JsonBodies.definition(text, name),
+                                request.newBuilderForField(field));
+                    }
                 });
     }
 

@@ -16,20 +16,25 @@ import java.util.Map;
  *
  * @param path as it was sent
  * @param query names and values in their order, decoded
+ * @param blank the names with nothing after their equals sign
  */
-record Url(String path, List<Map.Entry<String, String>> query) {
+record Url(String path, List<Map.Entry<String, String>> query, List<String> blank) {
 
     static Url of(String sent) throws Problem {
         String[] parts = sent.split("\\?", 2);
         List<Map.Entry<String, String>> query = new ArrayList<>();
+        List<String> blank = new ArrayList<>();
         for (String pair :
                 parts.length > 1 ? parts[1].replace('+', ' ').split("&") : new String[0]) {
             String[] sides = pair.split("=", 2);
+            if (sides.length > 1 && sides[1].isEmpty()) {
+                blank.add(decode(sides[0]));
+            }
             if (!pair.isEmpty()) {
                 query.add(Map.entry(decode(sides[0]), sides.length > 1 ? decode(sides[1]) : ""));
             }
         }
-        return new Url(parts[0], query);
+        return new Url(parts[0], query, blank);
     }
 
     /**

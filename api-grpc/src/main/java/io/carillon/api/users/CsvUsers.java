@@ -8,9 +8,12 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -19,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Reads users from CSV with a header row. The header determines the delimiter. */
 final class CsvUsers {
     private static final Pattern DELIMITER = Pattern.compile("[,;\\t|]");
-    private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d[.,]\\d+E\\+\\d+");
+
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
 
     /** Titles, Excel's delimiter hint and comments may precede the header. */
     private static final int PREAMBLE_LINES_MAX = 20;
 
     private final List<@Nullable UserField> columns = new ArrayList<>();
+    private List<String> headings = List.of();
+    private boolean columnsUnknown;
     private final UserImportReport report;
     private final Consumer<ImportedUser> users;
 
@@ -62,9 +67,7 @@ final class CsvUsers {
     }
 
     private static boolean isHeader(String line) {
-        return DELIMITER
-                .splitAsStream(line)
-                .anyMatch(cell -> UserField.of(cell.replace("\"", "")) == UserField.NAME);
+        return DELIMITER.splitAsStream(line).anyMatch(cell -> field(cell) == UserField.NAME);
     }
 
     /** Spaces after delimiters are padding only if the header has them too. */
@@ -88,14 +91,71 @@ final class CsvUsers {
             return;
         }
         try {
+            if (repeatsHeader(cells)) {
+                columnsUnknown = !normalize(cells).equals(headings) && !hasSameColumns(cells);
+                report.warn("line " + line + " looks like a header and was not imported");
+                return;
+            }
+            if (columnsUnknown) {
+                throw UserList.invalid(
+                        "it follows a header with other columns; import that list separately");
+            }
             users.accept(user(cells).setLine(line).build());
         } catch (Refused e) {
             report.fail(line, e.getMessage());
         }
     }
 
-    private void header(long line, List<String> headings) throws Refused {
-        for (String heading : headings) {
+    /** Concatenated lists repeat the header, possibly in another spelling or order. */
+    private boolean repeatsHeader(List<String> cells) {
+        List<UserField> fields =
+                cells.stream().flatMap(cell -> Stream.ofNullable(field(cell))).toList();
+        if (!fields.contains(UserField.NAME)) {
+            return false;
+        }
+        // A group may be called "user", and a password "secret".
+        boolean allHeadings =
+                normalize(cells).stream()
+                        .allMatch(cell -> field(cell) != null || headings.contains(cell));
+        int name = columns.indexOf(UserField.NAME);
+        return normalize(cells).equals(headings)
+                || (fields.size() > 1
+                        && (allHeadings
+                                || (name < cells.size() && field(cells.get(name)) != null)));
+    }
+
+    private boolean hasSameColumns(List<String> cells) {
+        return IntStream.range(0, cells.size())
+                .allMatch(
+                        i ->
+                                field(cells.get(i)) == null
+                                        || (i < columns.size()
+                                                && field(cells.get(i)) == columns.get(i)));
+    }
+
+    /** After a byte order mark, the parser keeps a cell's quotes. */
+    private static @Nullable UserField field(String heading) {
+        return UserField.of(heading.replace("\"", ""));
+    }
+
+    private static List<String> normalize(List<String> cells) {
+        return cells.stream()
+                .map(
+                        cell ->
+                                cell.replace("\uFEFF", "")
+                                        .replace("\"", "")
+                                        .strip()
+                                        .toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private static String value(String cell) {
+        return Placeholders.isNull(cell) ? "" : cell;
+    }
+
+    private void header(long line, List<String> cells) throws Refused {
+        headings = normalize(cells);
+        for (String heading : cells) {
             UserField field = UserField.of(heading);
             if (field == null) {
                 report.ignore(heading.strip());
@@ -124,12 +184,13 @@ final class CsvUsers {
             }
             UserField field = i < columns.size() ? columns.get(i) : null;
             if (field != null) {
-                field.set(user, cells.get(i));
+                field.set(user, value(cells.get(i)));
             }
         }
-        if (ROUNDED_NUMBER.matcher(user.getName()).matches()) {
-            throw UserList.invalid(
-                    "a spreadsheet has rounded this name; format the column as text");
+        user.setName(Spreadsheets.unescape(user.getName()));
+        int salt = columns.indexOf(UserField.SALT);
+        if (salt >= 0) {
+            SaltedDigests.convert(user, salt < cells.size() ? value(cells.get(salt)) : "", report);
         }
         return user;
     }

@@ -2,6 +2,9 @@ package io.carillon.api.users;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -14,9 +17,10 @@ import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 
-/** Reads users from JSON Lines. */
+/** Reads users from JSON Lines or a JSON array. */
 final class JsonUsers {
     private JsonUsers() {}
 
@@ -34,11 +38,53 @@ final class JsonUsers {
         }
     }
 
+    /** Reports an element's position as its line. A truncated array imports nothing. */
+    static void readArray(String text, UserImportReport report, Consumer<ImportedUser> users)
+            throws Refused {
+        try (JsonReader whole = reader(text);
+                JsonReader in = reader(text)) {
+            whole.skipValue();
+            var _ = whole.peek(); // rejects trailing text
+            in.beginArray();
+            for (long number = 1; in.hasNext(); number++) {
+                try {
+                    users.accept(parse(element(in), report).setLine(number).build());
+                } catch (Refused e) {
+                    report.fail(number, e.getMessage());
+                }
+            }
+        } catch (IOException | JsonParseException _) {
+            throw UserList.invalid(
+                    "the JSON array is invalid or truncated; check it with a JSON parser");
+        }
+    }
+
+    /** The next element as one line. A tree would hide duplicate keys. */
+    private static String element(JsonReader in) throws IOException, Refused {
+        if (in.peek() != JsonToken.BEGIN_OBJECT) {
+            in.skipValue();
+            throw UserList.invalid("each element of the array must be an object");
+        }
+        StringJoiner line = new StringJoiner(",", "{", "}");
+        in.beginObject();
+        while (in.hasNext()) {
+            line.add(new JsonPrimitive(in.nextName()) + ":" + JsonParser.parseReader(in));
+        }
+        in.endObject();
+        return line.toString();
+    }
+
+    private static JsonReader reader(String text) {
+        JsonReader in = new JsonReader(new StringReader(text));
+        in.setStrictness(Strictness.STRICT);
+        return in;
+    }
+
     private static ImportedUser.Builder parse(String line, UserImportReport report) throws Refused {
         ImportedUser.Builder user = ImportedUser.newBuilder();
         Set<UserField> seen = EnumSet.noneOf(UserField.class);
-        try (JsonReader in = new JsonReader(new StringReader(line))) {
-            in.setStrictness(Strictness.STRICT);
+        String salt = "";
+        try (JsonReader in = reader(line)) {
             in.beginObject();
             while (in.hasNext()) {
                 String key = in.nextName();
@@ -46,14 +92,19 @@ final class JsonUsers {
                 if (field == null) {
                     report.ignore(key);
                     in.skipValue();
-                } else if (seen.add(field)) {
-                    value(in, field, user);
-                } else {
+                } else if (!seen.add(field)) {
                     throw UserList.invalid("two keys give the " + field + "; remove one");
+                } else if (field == UserField.SALT && in.peek() != JsonToken.NULL) {
+                    salt = text(in, field);
+                } else {
+                    value(in, field, user);
                 }
             }
             in.endObject();
             var _ = in.peek(); // rejects trailing text
+            if (seen.contains(UserField.SALT)) {
+                SaltedDigests.convert(user, salt, report);
+            }
             return user;
         } catch (IOException | IllegalStateException _) {
             throw UserList.invalid("invalid JSON; each line must be one complete object");

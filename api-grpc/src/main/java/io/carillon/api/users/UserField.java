@@ -14,12 +14,13 @@ enum UserField {
     NAME("name", "username", "user", "userid", "login"),
     PASSWORD("password", "secret"),
     PASSWORD_HASH("passwordhash", "passwordhashes", "hash"),
+    SALT("salt"),
     GROUPS("groups", "group"),
     DISABLED("disabled"),
     ENABLED("enabled", "active"),
     DESCRIPTION("description", "comment");
 
-    private static final Pattern FILLER = Pattern.compile("[\\h_-]");
+    private static final Pattern FILLER = Pattern.compile("[\\h\\uFEFF_-]");
     private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;|\\r\\n]");
 
     @SuppressWarnings("ImmutableEnumChecker")
@@ -52,6 +53,7 @@ enum UserField {
                     user.addPasswordHashes(value);
                 }
             }
+            case SALT -> {} // needs the whole line; see SaltedDigests
             case GROUPS ->
                     user.setReplaceGroups(true)
                             .addAllGroups(

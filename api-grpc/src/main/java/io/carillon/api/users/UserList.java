@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A file of users, in CSV or JSON Lines. */
+/** A file of users, in CSV, JSON Lines or a JSON array. */
 public final class UserList {
     private UserList() {}
 
@@ -29,6 +29,11 @@ public final class UserList {
                     Long earlier = lineByName.putIfAbsent(user.getName(), user.getLine());
                     if (user.getName().isEmpty()) {
                         report.fail(user.getLine(), "the name is missing");
+                    } else if (Placeholders.isNull(user.getName())
+                            || Placeholders.isBroken(user.getName())) {
+                        report.fail(
+                                user.getLine(),
+                                "the name is a placeholder, or a spreadsheet has rounded it; format the column as text");
                     } else if (earlier != null) {
                         report.fail(user.getLine(), "duplicate of the user in line " + earlier);
                     } else {
@@ -37,9 +42,7 @@ public final class UserList {
                 };
         switch (text.chars().filter(each -> !Character.isWhitespace(each)).findFirst().orElse(-1)) {
             case -1 -> throw invalid("the file is empty");
-            case '[' ->
-                    throw invalid(
-                            "expected one JSON object per line, not an array; convert it with: jq -c '.[]'");
+            case '[' -> JsonUsers.readArray(text, report, checked);
             case '{' -> JsonUsers.read(text, report, checked);
             default -> CsvUsers.read(text, report, checked);
         }

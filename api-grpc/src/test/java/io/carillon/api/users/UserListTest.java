@@ -102,7 +102,7 @@ final class UserListTest {
             value = {
                 "ann,pencil|expected a header",
                 "name,user|two columns",
-                "[{}]|not an array",
+                "[{}|truncated",
                 "name,größe|CSV UTF-8",
                 "' '|empty"
             })
@@ -119,5 +119,26 @@ final class UserListTest {
                 List.of("a//[]/false"),
                 read("```csv\nname\na\n3.56938E+14\n# spare\n```".getBytes(UTF_8)));
         assertLinesMatch(List.of("4 .*rounded.*", "5 a comment.*", "6 .*fence.*"), errors());
+    }
+
+    @Test
+    void aRepeatedHeaderIsNoUser() throws Refused {
+        assertEquals(
+                List.of("a/x/[]/false", "b//[]/false"),
+                read(
+                        "name,password\na,x\n\uFEFF\"User Name\",Password\nb,NULL\npassword,name\ny,c"
+                                .getBytes(UTF_8)));
+        assertLinesMatch(List.of("6 .*other columns.*"), errors());
+    }
+
+    @Test
+    void aBadElementOfAnArrayDoesNotAffectOthers() throws Refused {
+        assertEquals(
+                List.of("c/1.50/[]/false"),
+                read(
+                        "[7,\n{'name':'a','name':'b'},{'name':'c',\n'password':1.50}]"
+                                .replace('\'', '"')
+                                .getBytes(UTF_8)));
+        assertLinesMatch(List.of("1 each element.*", "2 two keys.*"), errors());
     }
 }

@@ -165,6 +165,8 @@ final class DefinitionEditor<C> {
             String name, Struct config, @Nullable Definition<C> stored, boolean isPatch)
             throws Refused {
         try {
+            new EmptyValues(kind, stored == null ? Set.of() : stored.settings().keySet(), isPatch)
+                    .check("", config);
             Map<String, String> base =
                     isPatch && stored != null ? Secrets.mask(kind, stored) : Map.of();
             Map<String, String> settings = Secrets.restore(kind, trees.merge(base, config), stored);

@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageOrBuilder;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
+import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.StoredToken;
+import io.carillon.api.v1.ApiToken;
+import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.MetadataRow;
 import java.util.List;
 
@@ -42,6 +45,11 @@ record TokenResource(Rows rows) implements Resource {
             return old;
         }
         String name = reversal.edit().name();
+        RevokedUsers revoked = rows.store().local(AccessTables.REVOCATIONS)::containsKey;
+        ApiToken token = decode(name, old).getToken();
+        if (revoked.contains(token.getUser()) || revoked.coversCaller(token.getCreatedBy())) {
+            return reversal.skip("its user or issuer is revoked; issue a new token");
+        }
         String digest = decode(name, old).getSha256();
         if (reversal.isUpdate()
                 && !reversal.oldSecrets()

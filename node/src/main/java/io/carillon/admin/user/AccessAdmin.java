@@ -68,17 +68,18 @@ public record AccessAdmin(
                                         shards.count(),
                                         config.admin().users()),
                                 InstantSource.system()),
-                        dryRuns);
+                        dryRuns,
+                        new RuleWarnings(config));
         history.register(new UserResource(users.users()));
         history.register(new FileUserResource(users.users()));
         history.register(new RulesResource(history.store(), true));
         history.register(new RulesResource(history.store(), false));
         history.register(new SettingsResource(history.store()));
         return List.of(
-                new ApplyApi(users.users(), dryRuns),
+                new ApplyApi(users.users(), dryRuns, users.ruleWarnings()),
                 new UserApi(nodes, users),
                 new RevocationApi(stored.store(), users.users(), purge),
-                new GroupApi(rows),
+                new GroupApi(rows, users.ruleWarnings()),
                 new AclApi(nodes, new AclChanges(rows, users, config, acls.files())));
     }
 

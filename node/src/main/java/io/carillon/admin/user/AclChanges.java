@@ -26,7 +26,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
         checkScope(request.getUser(), request.getGroup());
         if (!request.getUser().isEmpty()) {
             UserSnapshot user = users.users().read(request.getUser()).require();
-            return describe(user.row().rules(), user.revision()).build();
+            return describe(user.row().rules(), user.revision()).setUser(user.name()).build();
         }
         boolean global = request.getGroup().isEmpty();
         GlobalRows.Row row =
@@ -42,7 +42,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                         .addAllRules(file.describe(FILE_RULES_MAX));
             }
         }
-        return acl.build();
+        return (global ? acl : acl.setGroup(request.getGroup())).build();
     }
 
     private static Acl.Builder describe(List<RuleSpec> rules, long revision) {
@@ -58,6 +58,17 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                 request.getUser().isEmpty() ? putShared(request) : putForUser(request);
         if (request.getRulesList().stream().anyMatch(rule -> !rule.getAllow().isEmpty())) {
             done.addAllWarnings(overrides().ofAllowRules());
+        }
+        done.addAllWarnings(
+                users.ruleWarnings()
+                        .of(
+                                request.getRulesList(),
+                                request.getUser().isEmpty() && request.getGroup().isEmpty()));
+        if (done.getCreated() && !request.getGroup().isEmpty()) {
+            done.addWarnings(
+                    "group "
+                            + request.getGroup()
+                            + " is new; if you meant an existing one, check the spelling");
         }
         if (ineffective) {
             done.addWarnings(
@@ -86,6 +97,11 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                 before -> {
                     if (request.hasIfRevision()) {
                         UserChecks.revision(request.getIfRevision(), before.revision());
+                    }
+                    if (request.getNoOverwrite()) {
+                        List<RuleSpec> stored = StoredGroup.decode(before.value()).rules();
+                        UserChecks.overwrite(
+                                true, !stored.isEmpty() && !stored.equals(rules), "the ACL");
                     }
                     StoredGroup old =
                             global ? StoredGroup.EMPTY : StoredGroup.decode(before.value());

@@ -33,8 +33,10 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
 
     private final UserRepository users;
     private final DryRuns dryRuns;
+    private final RuleWarnings warnings;
 
-    ApplyApi(UserRepository users, DryRuns dryRuns) {
+    ApplyApi(UserRepository users, DryRuns dryRuns, RuleWarnings warnings) {
+        this.warnings = warnings;
         this.dryRuns = dryRuns;
         this.users = users;
     }
@@ -112,6 +114,9 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
         UserChecks.user(after.row());
         result.setChanged(!before.exists() || !after.equals(before))
                 .setPasswordChanged(!after.hashes().equals(before.hashes()));
+        if (result.getChanged()) {
+            result.addAllWarnings(warnings.of(request));
+        }
         if (!result.getChanged() || dryRun) {
             return result.getChanged() ? Optional.of(after.write()) : Optional.empty();
         }

@@ -17,13 +17,16 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.metadata.MetadataRow;
 import io.grpc.stub.StreamObserver;
+import java.util.Arrays;
 import java.util.List;
 
 /** The gRPC service for groups. */
 final class GroupApi extends GroupServiceImplBase {
     private final GlobalRows rows;
+    private final RuleWarnings warnings;
 
-    GroupApi(GlobalRows rows) {
+    GroupApi(GlobalRows rows, RuleWarnings warnings) {
+        this.warnings = warnings;
         this.rows = rows;
     }
 
@@ -91,8 +94,14 @@ final class GroupApi extends GroupServiceImplBase {
                             if (request.hasIfRevision()) {
                                 UserChecks.revision(request.getIfRevision(), before.revision());
                             }
+                            UserChecks.overwrite(
+                                    request.getNoOverwrite(),
+                                    before.value() != null
+                                            && !Arrays.equals(before.value(), group.encode()),
+                                    "the group");
                             return group.encode();
                         })
+                .addAllWarnings(warnings.of(request.getRulesList(), false))
                 .build();
     }
 

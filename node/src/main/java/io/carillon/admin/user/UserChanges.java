@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Creates, changes and removes single users. */
-record UserChanges(UserRepository users, DryRuns dryRuns) {
+record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarnings) {
     private static final long OVERLAP_DAYS_MAX = 366;
 
     private interface Edit {
@@ -54,7 +54,8 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                                     ? next.withPassword(secret, request.getScram())
                                     : next;
                         });
-        return done.setSecret(generated.get() && !request.getDryRun() ? secret.secret() : "")
+        return done.addAllWarnings(ruleWarnings.of(request))
+                .setSecret(generated.get() && !request.getDryRun() ? secret.secret() : "")
                 .build();
     }
 
@@ -74,15 +75,23 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
         if (request.hasIfRevision()) {
             UserChecks.revision(request.getIfRevision(), before.revision());
         }
-        return withGivenPassword(
-                before.with(
-                        before.row()
-                                .withProfile(
-                                        request.getGroupsList(),
-                                        request.getDisabled(),
-                                        request.getDescription())
-                                .withRules(rules)),
-                request);
+        UserSnapshot next =
+                withGivenPassword(
+                        before.with(
+                                before.row()
+                                        .withProfile(
+                                                request.getGroupsList(),
+                                                request.getDisabled(),
+                                                request.getDescription())
+                                        .withRules(rules)),
+                        request);
+        UserChecks.overwrite(
+                request.getNoOverwrite(),
+                before.exists()
+                        && (!next.equals(before)
+                                || (request.getGenerateSecret() && before.hashes().isEmpty())),
+                "the user");
+        return next;
     }
 
     private static UserSnapshot withGivenPassword(UserSnapshot user, PutUserRequest request)
@@ -130,6 +139,11 @@ record UserChanges(UserRepository users, DryRuns dryRuns) {
                             if (request.hasIfRevision()) {
                                 UserChecks.revision(request.getIfRevision(), before.revision());
                             }
+                            List<RuleSpec> old = before.row().rules();
+                            UserChecks.overwrite(
+                                    request.getNoOverwrite(),
+                                    !old.isEmpty() && !old.equals(rules),
+                                    "the ACL");
                             return before.require().with(before.row().withRules(rules));
                         })
                 .build();

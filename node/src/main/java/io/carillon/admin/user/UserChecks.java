@@ -95,6 +95,16 @@ final class UserChecks {
         }
     }
 
+    static void overwrite(boolean forbidden, boolean changes, String what) throws Refused {
+        if (forbidden && changes) {
+            throw new Refused(
+                    Code.ALREADY_EXISTS,
+                    "a request that is empty or has noOverwrite does not replace "
+                            + what
+                            + "; to clear it, send \"rules\": []");
+        }
+    }
+
     static Refused exists(String name) {
         return new Refused(
                 Code.ALREADY_EXISTS,

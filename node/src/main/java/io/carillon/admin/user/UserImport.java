@@ -4,6 +4,7 @@ import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Audit;
 import io.carillon.api.access.Caller;
+import io.carillon.api.users.Placeholders;
 import io.carillon.api.users.UserImportReport;
 import io.carillon.api.users.UserList;
 import io.carillon.api.v1.ImportUsersRequest;
@@ -11,6 +12,7 @@ import io.carillon.api.v1.ImportUsersResponse;
 import io.carillon.api.v1.ImportedUser;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredUser;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
@@ -142,6 +144,15 @@ final class UserImport {
                                 line.hasDisabled() ? line.getDisabled() : old.disabled(),
                                 line.hasDescription() ? line.getDescription() : old.description()));
         UserChecks.user(user.row());
+        users.requireReadable(line.getPasswordHashesList());
+        if (Placeholders.isPlaceholder(line.getPassword())) {
+            throw UserChecks.invalid(
+                    "the password is a placeholder, or a spreadsheet has changed it; give the real one as text, or leave it empty");
+        }
+        if (user.row().groups().isEmpty() && old.groups().stream().anyMatch(this::restricts)) {
+            throw UserChecks.invalid(
+                    "empty groups would lift a group's restrictions; list the groups, or use carillonctl user update --remove-group");
+        }
         String secret = "";
         if (line.getPasswordHashesCount() > 0) {
             if (!line.getPassword().isEmpty()) {
@@ -169,6 +180,12 @@ final class UserImport {
                     "the password is in auth.passwords.file; change it with carillonctl user password");
         }
         return new Change(line.getLine(), !before.exists(), user, secret);
+    }
+
+    private boolean restricts(String group) {
+        MetadataRow row = users.store().local(AccessTables.GROUPS).get(group);
+        StoredGroup stored = StoredGroup.decode(row == null ? null : row.value());
+        return stored.disabled() || stored.rules().stream().anyMatch(rule -> !rule.allows());
     }
 
     private void commit(List<Change> changes) throws Refused {

@@ -88,6 +88,7 @@ record UserRepository(
     MetadataStore.Commit commit(UserSnapshot before, UserSnapshot after) throws Refused {
         boolean fileChanges = !before.fileHashes().equals(after.fileHashes());
         if (fileChanges) {
+            requireReadable(after.fileHashes());
             checkFile(after.name());
         }
         MetadataStore.Commit done = new MetadataStore.Commit(before.revision(), List.of());
@@ -104,12 +105,21 @@ record UserRepository(
 
     /** Turns on the lookups that such a user needs, on all nodes. */
     void prepareFor(StoredUser user) throws Refused {
+        requireReadable(user.hashes());
         putOnce(AccessTables.HAS_USERS, AccessTables::marker);
         if (!user.rules().isEmpty()) {
             putOnce(AccessTables.HAS_USER_RULES, AccessTables::marker);
         }
         if (!user.hashes().isEmpty()) {
             putOnce(AccessTables.DECOY, UserRepository::decoy);
+        }
+    }
+
+    /** Fails for hashes that another node might not understand. */
+    void requireReadable(List<String> hashes) throws Refused {
+        if (hashes.stream().anyMatch(hash -> hash.contains("$either$"))) {
+            MetadataCalls.require(
+                    store.features(), FeatureLevel.V3, "a hash without its salt's position");
         }
     }
 

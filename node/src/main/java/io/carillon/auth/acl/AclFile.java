@@ -58,7 +58,19 @@ public final class AclFile implements Authorizer {
     public static AclFile open(Path path, boolean mosquittoSemantics) throws AclException {
         AclFile file = new AclFile(path, mosquittoSemantics);
         LOG.info("loaded {} ACL rules from {}", file.rules.count(), path);
+        file.logMistakes();
         return file;
+    }
+
+    private void logMistakes() {
+        rules.describe()
+                .flatMap(
+                        rule ->
+                                FilterMistakes.findPlaceholder(rule)
+                                        .map(mistake -> rule + ": " + mistake)
+                                        .stream())
+                .limit(20)
+                .forEach(line -> LOG.warn("{}", line));
     }
 
     /**
@@ -74,6 +86,7 @@ public final class AclFile implements Authorizer {
             // Behind the rules: who sees this number gets answers by them.
             generation++;
             LOG.info("reloaded {} ACL rules from {}", rules.count(), path);
+            logMistakes();
             return null;
         } catch (AclException e) {
             LOG.error("cannot reload the ACL, keeping the previous rules: {}", e.getMessage());

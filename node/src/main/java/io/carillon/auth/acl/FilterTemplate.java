@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * names that are a part of one level, and one for a rule that denies takes them all.
  */
 public final class FilterTemplate {
-    private static final Pattern PLACES = Pattern.compile("%u|%c|\\$\\{username}|\\$\\{clientid}");
+    static final Pattern PLACES = Pattern.compile("%u|%c|\\$\\{username}|\\$\\{clientid}");
     private static final Set<String> USER = Set.of("%u", "${username}");
 
     private final String text;

@@ -11,22 +11,24 @@ import java.util.regex.Pattern;
  * hashes. Whoever gets the file soon has weak passwords of it.
  */
 @AnyThread
-record DigestHash(String algorithm, boolean saltFirst, byte[] salt, byte[] hash)
+record DigestHash(String algorithm, String saltPosition, byte[] salt, byte[] hash)
         implements PasswordHash {
     static final String PREFIX = "$digest$";
 
     private static final Pattern FORM =
             Pattern.compile(
-                    "\\$digest\\$(MD5|SHA-1|SHA-256|SHA-512)\\$(prefix|suffix)\\$([\\w+/=]*)\\$([\\w+/=]+)");
+                    "\\$digest\\$(MD5|SHA-1|SHA-256|SHA-512)\\$(prefix|suffix|either)\\$([\\w+/=]*)\\$([\\w+/=]+)");
 
     static DigestHash parse(String text) throws PasswordFileException {
         Matcher parts =
                 Fields.match(
-                        FORM, text, "$digest$MD5|SHA-1|SHA-256|SHA-512$prefix|suffix$SALT$HASH");
+                        FORM,
+                        text,
+                        "$digest$MD5|SHA-1|SHA-256|SHA-512$prefix|suffix|either$SALT$HASH");
         int hashBytes = Digests.digest(parts.group(1)).length;
         return new DigestHash(
                 parts.group(1),
-                parts.group(2).equals("prefix"),
+                parts.group(2),
                 Fields.bytes(parts.group(3), 0, 1_024),
                 Fields.bytes(parts.group(4), hashBytes, hashBytes));
     }
@@ -38,10 +40,12 @@ record DigestHash(String algorithm, boolean saltFirst, byte[] salt, byte[] hash)
 
     @Override
     public boolean matches(byte[] password) {
-        return MessageDigest.isEqual(
-                hash,
-                saltFirst
-                        ? Digests.digest(algorithm, salt, password)
-                        : Digests.digest(algorithm, password, salt));
+        boolean asPrefix = MessageDigest.isEqual(hash, Digests.digest(algorithm, salt, password));
+        boolean asSuffix = MessageDigest.isEqual(hash, Digests.digest(algorithm, password, salt));
+        return switch (saltPosition) {
+            case "prefix" -> asPrefix;
+            case "suffix" -> asSuffix;
+            default -> asPrefix || asSuffix;
+        };
     }
 }

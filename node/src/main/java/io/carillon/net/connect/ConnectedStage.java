@@ -386,9 +386,13 @@ public final class ConnectedStage implements Stage {
         DisconnectReason why =
                 sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
         boolean presence = broker.features().shards().presence().getAsBoolean();
+        // The shard's node may learn of a revocation later than this one.
+        boolean revoked = broker.access().accounts().isRevoked(client.identity());
         session.ended(
                 new SessionCommand.Detach(
-                        dropWill || isWillRevoked(), sessionExpirySeconds, presence ? why : null));
+                        dropWill || revoked || isWillRevoked(),
+                        sessionExpirySeconds,
+                        presence ? why : null));
     }
 
     /** The shard checks wills too, but a leader of release 5675f2ef may miss a user's rules. */

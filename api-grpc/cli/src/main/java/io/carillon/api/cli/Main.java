@@ -43,6 +43,11 @@ public final class Main {
                                     Screen.of(environment).colours()
                                             ? CommandLine.Help.Ansi.ON
                                             : CommandLine.Help.Ansi.OFF))
+                    .setExecutionStrategy(
+                            parsed -> {
+                                EmptyArguments.check(parsed);
+                                return new CommandLine.RunLast().execute(parsed);
+                            })
                     .setParameterExceptionHandler(failures)
                     .setExecutionExceptionHandler(failures)
                     .setCaseInsensitiveEnumValuesAllowed(true)

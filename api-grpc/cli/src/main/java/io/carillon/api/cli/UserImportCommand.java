@@ -2,6 +2,7 @@ package io.carillon.api.cli;
 
 import io.carillon.api.Refused;
 import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.users.Spreadsheets;
 import io.carillon.api.users.UserImportReport;
 import io.carillon.api.users.UserList;
 import io.carillon.api.v1.ImportUsersRequest;
@@ -30,9 +31,9 @@ import picocli.CommandLine.ParentCommand;
 /** Uploads a user list in batches that each fit the request timeout. */
 @Command(
         name = "import",
-        description = "Imports users from CSV with a header row, or from JSON Lines.",
+        description = "Imports users from CSV with a header row, JSON Lines or a JSON array.",
         footer =
-                "Fields: name, password, password_hash, groups, disabled, description. Valid lines are imported; exits with 1 if any line fails.")
+                "Fields: name, password, password_hash, salt, groups, disabled, description. Valid lines are imported; exits with 1 if any line fails.")
 final class UserImportCommand implements Callable<Integer> {
     private static final int FILE_BYTES_MAX = 100 << 20;
     private static final int BATCH_USERS = 1_000;
@@ -168,7 +169,10 @@ final class UserImportCommand implements Callable<Integer> {
         StringBuilder lines = new StringBuilder(secretsFileCreated ? "" : "name,secret\n");
         secrets.forEach(
                 each ->
-                        lines.append(CSVFormat.RFC4180.format(each.getName(), each.getSecret()))
+                        lines.append(
+                                        CSVFormat.RFC4180.format(
+                                                Spreadsheets.escape(each.getName()),
+                                                each.getSecret()))
                                 .append('\n'));
         try {
             if (!secretsFileCreated) {
