@@ -41,12 +41,13 @@
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <microraft.version>0.7</microraft.version>
-    <!-- For later versions the generator's program is missing. -->
-    <grpc.version>1.83.1</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
+    <!-- The executable of later versions does not resolve. Generated stubs work with a newer runtime. -->
+    <grpc-generator.version>1.83.1</grpc-generator.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Later versions demand Maven 3.9. -->
     <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
@@ -332,6 +333,17 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <!-- Kafka's compression codecs; the versions that it asks for have known vulnerabilities. -->
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.12</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.14.1</version>
       </dependency>
       <!-- Kafka's client reads OAuth tokens with it. -->
       <dependency>

@@ -37,8 +37,8 @@ cluster:
   discovery: dns
   # The cluster's DNS domain.
   domain: cluster.local
-  # Pod label with the availability zone, used to spread replicas. Kubernetes 1.35 and newer copy
-  # topology.kubernetes.io/zone from the node to the pod. If the label is missing, the broker does not start.
+  # Pod label with the availability zone, used to spread replicas. If that label is missing, the broker does not start.
+  # Empty: use topology.kubernetes.io/zone if the pod has it; Kubernetes 1.35 and newer copy it from the node.
   zoneLabel: ""
 
 # Client listeners and their Service ports. Set nodePort to pin a node port. Define further listeners, such as those

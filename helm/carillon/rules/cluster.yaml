@@ -41,6 +41,18 @@ groups:
             with their data. After a scale-down, keep the volumes, scale up again, and allow more time for
             decommissioning before you repeat it.
 
+      - alert: CarillonZoneLossRisk
+        expr: max by (job) (carillon_cluster_survives_zone_loss) == 0 and max by (job) (carillon_cluster_zones) > 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} would not survive the loss of a zone"
+          description: "The cluster spans several zones, but losing one of them would cost the quorum of its nodes or of some shards."
+          runbook: >-
+            `carillonctl cluster status` names the zone, the cause and the next step. Use at least three zones, each with
+            less than half of the nodes, and at least three replicas.
+
       - alert: CarillonShardWithoutLeader
         expr: sum by (job, shard) (carillon_shard_leader) == 0
         for: 1m

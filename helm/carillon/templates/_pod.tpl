@@ -37,6 +37,11 @@
 - name: CARILLON_CLUSTER_ZONE
   valueFrom:
     fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}
+{{- else }}
+# The default of cluster.zone; empty if the pod has no such label.
+- name: POD_ZONE
+  valueFrom:
+    fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
 {{- end }}
 {{- with .Values.javaOptions }}
 - name: CARILLON_JAVA_OPTS

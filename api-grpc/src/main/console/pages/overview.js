@@ -23,7 +23,7 @@ export function overview(view) {
       <div class="columns">
         ${section('Messages per second', messages.element)} ${section('Connections', connections.element)}
       </div>
-      ${section('Nodes', nodes(state?.cluster.nodes))}`,
+      ${section('Nodes', nodes(state?.cluster.nodes))} ${state ? zones(state.cluster) : ''}`,
   );
   view.poll(2500, async () => {
     /** @type {string[]} */
@@ -80,6 +80,7 @@ function problems({ cluster, shards, history, sinks, bridges, errors }) {
       [...node.notReady, ...node.warnings, ...node.differingSettings].map((text) => `${node.name}: ${text}`),
     ),
     behind ? `Under-replicated shards: ${behind}.` : '',
+    cluster.zones.length > 1 && !cluster.survivesZoneLoss ? 'The loss of one zone can cause an outage: see Zones.' : '',
     ...sinks
       .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
       .map((sink) => `Sink ${sink.name}: ${sink.problem || 'not writing'}`),
@@ -167,6 +168,18 @@ function tiles({ cluster, shards, history }) {
   return html`<dl class="tiles">
     ${Object.entries(all).map(([term, value]) => html`<div><dt>${term}</dt><dd>${value}</dd></div>`)}
   </dl>`;
+}
+
+/** @param {Cluster} cluster */
+function zones(cluster) {
+  if (cluster.size < 2) return '';
+  const members = cluster.zones.map((zone) => {
+    const names = cluster.nodes.filter((node) => node.zone === zone).map((node) => node.name);
+    return `${zone}: ${names.join(', ')}`;
+  });
+  const verdict = cluster.survivesZoneLoss ? 'survives the loss of any one zone' : 'may not survive the loss of a zone';
+  const items = [...members, ...cluster.zoneRisks].map((each) => html`<li>${each}</li>`);
+  return section('Zones', html`<p>The cluster ${verdict}.</p><ul>${items}</ul>`);
 }
 
 /** @param {Node[] | undefined} all */

@@ -68,6 +68,30 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonShardsWithoutQuorum", alertstate="firing", job="c", severity="critical"}', value: 1}
 
+  - name: only a cluster in several zones is expected to survive the loss of one
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_zones{job="one", node="a"}
+        values: 1x40
+      - series: carillon_cluster_survives_zone_loss{job="one", node="a"}
+        values: 0x40
+      - series: carillon_cluster_zones{job="two", node="a"}
+        values: 2x40
+      - series: carillon_cluster_survives_zone_loss{job="two", node="a"}
+        values: 0x40
+      - series: carillon_cluster_zones{job="three", node="a"}
+        values: 3x40
+      - series: carillon_cluster_survives_zone_loss{job="three", node="a"}
+        values: 1x40
+    promql_expr_test:
+      - eval_time: 20m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 35m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonZoneLossRisk", alertstate="firing", job="two", severity="warning"}', value: 1}
+
   - name: what is behind
     interval: 1m
     input_series:

@@ -180,9 +180,10 @@ public record CarillonConfig(
                         values.get(StorageKeys.WRITE_BUFFERS)));
     }
 
-    /** Keys whose default adapts to the disk, unlike the same value when it is set. */
+    /** Keys whose default adapts to the host, unlike the same value when it is set. */
     static final List<Key<?>> ADAPTIVE =
             List.of(
+                    ClusterKeys.ZONE,
                     MqttKeys.QUEUE_MAX_MESSAGES,
                     MqttKeys.QUEUE_MAX_BYTES,
                     MqttKeys.QUEUE_POLICY,

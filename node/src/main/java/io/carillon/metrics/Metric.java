@@ -304,6 +304,11 @@ public enum Metric {
             GAUGE,
             "cluster.shards.without.quorum",
             "Shards of which this node cannot reach a majority of the replicas"),
+    CLUSTER_ZONES(GAUGE, "cluster.zones", "Zones with a reachable node; 0 without cluster.zone"),
+    SURVIVES_ZONE_LOSS(
+            GAUGE,
+            "cluster.survives.zone.loss",
+            "1 if the nodes and all shards would keep their quorum after the loss of any one zone"),
     LAST_BACKUP(
             GAUGE,
             "backup.last.success.timestamp.seconds",

@@ -12,7 +12,11 @@ import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +70,7 @@ final class ScaleIT {
                 added.forEach(node -> node.request("leave", ""));
                 added.forEach(node -> node.awaitOutput("may be stopped for good"));
                 traffic.awaitAcknowledgements(SOME);
-                added.forEach(ClusterNode::terminate);
+                staysAvailableWhileStopping(added, first.getFirst());
                 first.forEach(node -> node.awaitOutput("cluster size changed to 3 nodes"));
                 first.getFirst().process().kill9();
                 traffic.awaitAcknowledgements(SOME);
@@ -85,6 +89,24 @@ final class ScaleIT {
                 throw e;
             }
         }
+    }
+
+    /** Stopped nodes remain members for a moment, and the links to them fail. */
+    private static void staysAvailableWhileStopping(
+            List<ClusterNode> removed, ClusterNode observer) {
+        CompletableFuture<Void> stopped =
+                CompletableFuture.runAsync(() -> removed.forEach(ClusterNode::terminate));
+        Set<String> reports = ConcurrentHashMap.newKeySet();
+        await().atMost(ClusterNode.DEADLINE)
+                .pollInterval(Duration.ofMillis(5))
+                .until(
+                        () -> {
+                            reports.add(observer.clusterHealth().strip());
+                            return stopped.isDone()
+                                    && observer.metric("carillon_cluster_nodes") == 3;
+                        });
+        stopped.join();
+        assertEquals(Set.of("{\"status\":\"available\"}"), reports);
     }
 
     private void messagesPass(List<ClusterNode> nodes) {

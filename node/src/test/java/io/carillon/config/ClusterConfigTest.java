@@ -28,6 +28,14 @@ final class ClusterConfigTest {
     private static final String NAMED = "node.name=n1";
 
     @Test
+    void aPodWithoutZoneLabelHasNoZone() throws ConfigException {
+        assertEquals(
+                Optional.empty(),
+                Configs.effective("", Map.of("POD_ZONE", "")).config().find(ClusterKeys.ZONE));
+        assertEquals(1, Configs.problems("", Map.of("POD_ZONE", "a b")).size());
+    }
+
+    @Test
     void aliasesSetTheSameKeys() throws ConfigException {
         CarillonConfig config =
                 Configs.effective(

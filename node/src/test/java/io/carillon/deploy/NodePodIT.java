@@ -2,9 +2,11 @@ package io.carillon.deploy;
 
 import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.HttpKeys;
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -119,6 +122,16 @@ final class NodePodIT {
                 .flatMap(rule -> rule.getPorts().stream())
                 .map(port -> port.getPort().toString())
                 .collect(toCollection(TreeSet::new));
+    }
+
+    @Test
+    void theZoneComesFromThePodUnlessItIsConfigured() throws Exception {
+        CarillonConfig detected = NodePod.of(Chart.render()).config(folder);
+        assertEquals("eu-central-1a", detected.get(ClusterKeys.ZONE));
+        assertFalse(detected.isGiven(ClusterKeys.ZONE));
+        Chart chart =
+                Chart.render(folder, "{extraEnv: [{name: CARILLON_CLUSTER_ZONE, value: rack-1}]}");
+        assertEquals("rack-1", NodePod.of(chart).config(folder).get(ClusterKeys.ZONE));
     }
 
     /** Keys and passwords are for the node's user and its group. */

@@ -51,6 +51,9 @@ final class ClusterView {
                 .setSize(self.getSize())
                 .setHasMajority(self.getHasMajority())
                 .setReplicas(self.getReplicas())
+                .addAllZones(self.getZonesList())
+                .setSurvivesZoneLoss(self.getSurvivesZoneLoss())
+                .addAllZoneRisks(self.getZoneRisksList())
                 .setFeatureLevel(self.getNode().getFeatureLevel())
                 .setMaxFeatureLevel(
                         all.values().stream().mapToInt(Node::getMaxFeatureLevel).min().orElse(0))

@@ -11,6 +11,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.ownership.Ownership;
+import io.carillon.cluster.ownership.ZoneTolerance;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.group.ReplicaStats;
 import io.carillon.cluster.scaling.RequestFiles;
@@ -65,7 +66,12 @@ final class ClusterControl implements ClusterAdmin {
                 .setCluster(cluster)
                 .setSize(members == null ? 0 : members.size())
                 .setHasMajority(members != null && members.hasMajority());
-        Node.Builder node = description.getNodeBuilder();
+        ZoneTolerance zones = core.health().zones();
+        description
+                .addAllZones(zones.zones())
+                .setSurvivesZoneLoss(zones.survivesZoneLoss())
+                .addAllZoneRisks(zones.risks());
+        Node.Builder node = description.getNodeBuilder().setZone(core.zone());
         if (members != null) {
             node.addAllDifferingSettings(members.settings().differences());
         }

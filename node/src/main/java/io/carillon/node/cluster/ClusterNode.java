@@ -7,7 +7,6 @@ import io.carillon.ban.Bans;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
-import io.carillon.cluster.Voter;
 import io.carillon.cluster.link.grpc.GrpcLinks;
 import io.carillon.cluster.link.grpc.LinkException;
 import io.carillon.cluster.link.grpc.LinkTls;
@@ -16,13 +15,11 @@ import io.carillon.cluster.membership.ClusterTime;
 import io.carillon.cluster.membership.JoinFailed;
 import io.carillon.cluster.membership.LookupMap;
 import io.carillon.cluster.membership.Members;
-import io.carillon.cluster.membership.Peer;
 import io.carillon.cluster.membership.SharedMap;
 import io.carillon.cluster.membership.SharedMapSettings;
 import io.carillon.cluster.messaging.HostResolver;
 import io.carillon.cluster.messaging.LateBindings;
 import io.carillon.cluster.ownership.DrainReport;
-import io.carillon.cluster.ownership.ShardQuorums;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.protocol.LookupPages;
 import io.carillon.cluster.replication.LogStats;
@@ -65,7 +62,6 @@ import io.netty.channel.ChannelHandler;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +72,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -233,7 +228,10 @@ public final class ClusterNode implements Deployment {
         metrics.read(
                 Metric.CLUSTER_NODES_LINKED,
                 () -> Optional.ofNullable(member).map(ClusterMember::linkedCount).orElse(0));
-        metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> quorums().lost().size());
+        metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> core.health().quorums().lost().size());
+        metrics.read(Metric.CLUSTER_ZONES, () -> core.health().zones().zones().size());
+        metrics.read(
+                Metric.SURVIVES_ZONE_LOSS, () -> core.health().zones().survivesZoneLoss() ? 1 : 0);
     }
 
     @Override
@@ -404,30 +402,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        quorums().problem().ifPresent(problems::add);
-        links.links()
-                .failures()
-                .forEach(
-                        (peer, cause) ->
-                                problems.add(
-                                        "cannot connect to node "
-                                                + peer
-                                                + ": "
-                                                + cause
-                                                + "; check the network, and that cluster.tls of each node trusts the other's CA"));
-        return problems;
-    }
-
-    private ShardQuorums quorums() {
-        Members members = core.members();
-        List<Peer> present = members == null ? List.of() : members.present();
-        return ShardQuorums.of(
-                core.leaders().shards(),
-                core.leaders().all(),
-                present.stream()
-                        .map(peer -> new Voter(peer.node(), peer.incarnation().disk()))
-                        .collect(Collectors.toSet()));
+        return core.health().problems();
     }
 
     @Override
@@ -439,7 +414,8 @@ public final class ClusterNode implements Deployment {
                 || !members.hasMajority() && log.replicas().isEmpty()) {
             return;
         }
-        statefulSet.ifPresent(each -> each.decommissionIfRemoved(() -> hasLeft(scaling)));
+        statefulSet.ifPresent(
+                each -> each.decommissionIfRemoved(scaling.counted(), () -> hasLeft(scaling)));
     }
 
     private boolean hasLeft(Scaling scaling) {

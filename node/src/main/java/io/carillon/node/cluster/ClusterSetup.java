@@ -114,6 +114,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                         config.get(ClusterKeys.SHARDS),
                         config.get(ClusterKeys.SIZE),
                         zone(),
+                        !zone().isEmpty() && !config.isGiven(ClusterKeys.ZONE),
                         config.clusterWide(),
                         FeatureLevel.LATEST);
         return new MemberSettings(

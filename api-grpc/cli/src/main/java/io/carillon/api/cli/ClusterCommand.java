@@ -44,6 +44,7 @@ final class ClusterCommand {
                                 cluster.getHasMajority()
                                         ? Cell.good("available")
                                         : Cell.bad("lost: the cluster cannot serve clients"));
+                        addZones(head, cluster);
                     }
                     head.add("Feature level", featureLevel(cluster));
                     cluster.getNodesList().stream()
@@ -104,6 +105,16 @@ final class ClusterCommand {
                                 + done.getChangesList().stream()
                                         .map(line -> " " + line)
                                         .collect(Collectors.joining()));
+    }
+
+    private static void addZones(Table head, Cluster cluster) {
+        head.add("Zones", String.join(", ", cluster.getZonesList()));
+        if (cluster.getSurvivesZoneLoss()) {
+            head.add("Zone loss", Cell.good("survives the loss of any one zone"));
+        }
+        String verdict = cluster.getZonesCount() == 0 ? "unknown: " : "at risk: ";
+        cluster.getZoneRisksList()
+                .forEach(risk -> head.add("Zone loss", Cell.notable(verdict + risk)));
     }
 
     private static String featureLevel(Cluster cluster) {

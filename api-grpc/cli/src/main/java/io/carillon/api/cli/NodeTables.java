@@ -26,7 +26,8 @@ final class NodeTables {
                         "-VERSION",
                         "+LISTENERS",
                         "!WHY NOT READY",
-                        "!WARNINGS");
+                        "!WARNINGS",
+                        "+ZONE");
         for (Node node : nodes) {
             table.row(
                     node.getName() + (node.getSelf() ? "*" : ""),
@@ -41,7 +42,8 @@ final class NodeTables {
                     node.getVersion(),
                     listeners(node, " "),
                     String.join("; ", node.getNotReadyList()),
-                    Cell.notable(String.join("; ", node.getWarningsList())));
+                    Cell.notable(String.join("; ", node.getWarningsList())),
+                    node.getZone());
         }
         return table;
     }
@@ -52,6 +54,7 @@ final class NodeTables {
                 .add("State", state(node))
                 .add("Why not ready", String.join("; ", node.getNotReadyList()))
                 .add("Warnings", String.join("; ", node.getWarningsList()))
+                .add("Zone", node.getZone())
                 .add("Version", node.getVersion())
                 .add("Started", Texts.time(node.getStarted()))
                 .add("Listeners", listeners(node, ", "))

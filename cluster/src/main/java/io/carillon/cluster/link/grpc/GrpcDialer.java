@@ -4,17 +4,18 @@ import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.Loop;
 import io.grpc.ManagedChannel;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Opens connections: for each a channel with one connection and one stream, which end together. */
 final class GrpcDialer implements PeerConnection.Dialer {
+    /** Below the kernel's shortest connect timeout, which is a {@link ConnectException} too. */
+    private static final int PROBE_TIMEOUT_MILLIS = 1_000;
+
     private final IoLoop io;
     private final Loop loop;
     private final Channels channels;
@@ -37,25 +38,25 @@ final class GrpcDialer implements PeerConnection.Dialer {
 
     @Override
     public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
-        new Bootstrap()
-                .group(io.group())
-                .channel(io.channel())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) settings.silenceMillisMax())
-                .handler(new ChannelInboundHandlerAdapter())
-                .connect(address)
-                .addListener(
-                        (ChannelFuture done) -> {
-                            done.channel().close();
-                            boolean deserted = isRefused(done.cause());
-                            loop.offer(() -> told.accept(deserted));
+        Thread.ofVirtual()
+                .name("link-probe")
+                .start(
+                        () -> {
+                            boolean refused = isRefused(address);
+                            loop.offer(() -> told.accept(refused));
                         });
     }
 
     /**
-     * Other causes have the same class: a host that does not answer, a network that isn't there.
+     * Uses a JDK socket, whose exception class identifies a refusal. Netty's covers other errors
+     * too, and the message depends on the locale.
      */
-    private static boolean isRefused(@Nullable Throwable cause) {
-        return cause instanceof ConnectException
-                && String.valueOf(cause.getMessage()).contains("Connection refused");
+    static boolean isRefused(InetSocketAddress address) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, PROBE_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
     }
 }

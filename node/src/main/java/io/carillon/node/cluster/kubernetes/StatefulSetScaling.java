@@ -71,20 +71,21 @@ public final class StatefulSetScaling implements OperatorRequests {
     /**
      * Moves this node's replicas to the others if its pod is being scaled away. Blocks.
      *
+     * @param nodes all nodes of the cluster, including those that are down
      * @param progress makes the cluster read the requests; true once this node holds no replicas
      */
-    public void decommissionIfRemoved(BooleanSupplier progress) {
-        if (!pod.matches(config.name() + "-\\d{1,9}")) {
+    public void decommissionIfRemoved(Set<NodeId> nodes, BooleanSupplier progress) {
+        if (!isPod(pod)) {
             LOG.warn(
                     "node.name {} is not a pod of StatefulSet {}; stopping without decommissioning",
                     pod,
                     config.name());
             return;
         }
-        int ordinal = Integer.parseInt(pod.substring(config.name().length() + 1));
+        int index = index(nodes);
         long deadline =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.decommissionMillis());
-        if (!isRemoved(ordinal)) {
+        if (!isRemoved(index)) {
             return;
         }
         LOG.info("StatefulSet {} was scaled in: decommissioning this node", config.name());
@@ -97,7 +98,7 @@ public final class StatefulSetScaling implements OperatorRequests {
                 return;
             }
             LockSupport.parkNanos(POLL_NANOS);
-            if (read().filter(scale -> !scale.removes(ordinal)).isPresent()) {
+            if (read().filter(scale -> !scale.removes(index)).isPresent()) {
                 LOG.info("the replica count changed again: canceling the decommissioning");
                 leaving = false;
                 var _ = progress.getAsBoolean();
@@ -108,13 +109,35 @@ public final class StatefulSetScaling implements OperatorRequests {
         LOG.info("decommissioned: the other nodes hold all replicas");
     }
 
-    private boolean isRemoved(int ordinal) {
+    /**
+     * This pod's position in the StatefulSet, from 0. The scale subresource omits {@code
+     * spec.ordinals.start}, so the lowest ordinal in the cluster stands for it.
+     */
+    int index(Set<NodeId> nodes) {
+        int own = ordinal(pod);
+        return own
+                - nodes.stream()
+                        .map(NodeId::name)
+                        .filter(this::isPod)
+                        .mapToInt(this::ordinal)
+                        .reduce(own, Math::min);
+    }
+
+    private boolean isPod(String name) {
+        return name.matches(config.name() + "-\\d{1,9}");
+    }
+
+    private int ordinal(String name) {
+        return Integer.parseInt(name.substring(config.name().length() + 1));
+    }
+
+    private boolean isRemoved(int index) {
         Optional<Scale> scale = read();
         for (int i = 1; i < ATTEMPTS && scale.isEmpty(); i++) {
             LockSupport.parkNanos(POLL_NANOS);
             scale = read();
         }
-        return scale.filter(each -> each.removes(ordinal)).isPresent();
+        return scale.filter(each -> each.removes(index)).isPresent();
     }
 
     private Optional<Scale> read() {
