@@ -147,7 +147,7 @@ record AdminApi(
                         new ChangeHistory(
                                 core.metadata(),
                                 core.time(),
-                                java.time.Duration.ofDays(7).toMillis()));
+                                config.get(AdminConfig.UNDO_RETENTION)));
         AdminServer server = serveGrpc(control, handlers, changes);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
         core.metadata()

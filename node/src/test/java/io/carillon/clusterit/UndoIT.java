@@ -65,7 +65,7 @@ final class UndoIT {
         try (Cluster cluster = new Cluster(directory, Loopback.hosts(3), List.of())) {
             cluster.start().awaitReady();
             String file = Files.writeString(directory.resolve("policy.yaml"), POLICY).toString();
-            ctl(cluster, 0).expect("4 changes", "apply", "-f", file, Carillonctl.LONG_TIMEOUT);
+            ctl(cluster, 0).expect("4 changes", "apply", "-f", file);
             List<Secret> fleet = createFleet(cluster.node(0));
             assertEquals(DEVICES, fleet.size());
             connect(
@@ -80,8 +80,7 @@ final class UndoIT {
                     });
             publish(cluster, "fleet/before");
 
-            String pruned =
-                    ctl(cluster, 1).run("apply", "--prune", "-f", file, Carillonctl.LONG_TIMEOUT);
+            String pruned = ctl(cluster, 1).run("apply", "--prune", "-f", file);
             Matcher undo =
                     Pattern.compile(
                                     DEVICES

@@ -40,6 +40,7 @@ final class DefaultsTest {
             admin.http.bind 127.0.0.1:8480
             admin.http.enabled true
             admin.http.requestRate 2000
+            admin.undoRetention 604800000
             auth.allowAnonymous LOOPBACK
             auth.certificate.clientId NONE
             auth.certificate.userName CN

@@ -1,5 +1,6 @@
 package io.carillon.api.http;
 
+import io.carillon.api.ChangeHeader;
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.TrustedProxies;
@@ -175,7 +176,8 @@ final class HttpApi {
         if (authorization != null) {
             metadata.put(Login.AUTHORIZATION, authorization);
         }
-        for (Metadata.Key<String> key : List.of(TrustedProxies.FORWARDED_FOR, Login.PROBE)) {
+        for (Metadata.Key<String> key :
+                List.of(TrustedProxies.FORWARDED_FOR, Login.PROBE, ChangeHeader.KEY)) {
             headers.getAll(key.name()).forEach(value -> metadata.put(key, value));
         }
         if (ForwardingHeaders.find(headers.names()) != null) {

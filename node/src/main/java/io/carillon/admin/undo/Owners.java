@@ -19,6 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** The gRPC service for owner labels, which limit what an apply prunes. */
 final class Owners extends OwnerServiceGrpc.OwnerServiceImplBase implements Resource {
@@ -79,6 +80,11 @@ final class Owners extends OwnerServiceGrpc.OwnerServiceImplBase implements Reso
                                                 ? BanResource.canonical(name)
                                                 : name))
                 .toList();
+    }
+
+    @Override
+    public Optional<String> parent(Edit edit) {
+        return Optional.of(edit.name());
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageOrBuilder;
 import io.carillon.api.Refused;
 import java.util.List;
+import java.util.Optional;
 
 /** How the entries of one section are reverted. Calls block. */
 public interface Resource {
@@ -16,6 +17,13 @@ public interface Resource {
 
     /** A stored value without its secrets. */
     MessageOrBuilder describe(String name, ByteString value) throws Refused;
+
+    /**
+     * The entry that the old value belongs to. If the undo skips that one, it skips this one too.
+     */
+    default Optional<String> parent(Edit edit) {
+        return Optional.empty();
+    }
 
     /** The value after the undo. */
     default ByteString revert(Reversal reversal) throws Refused {

@@ -10,6 +10,7 @@ import io.carillon.api.v1.ApiToken;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.MetadataRow;
 import java.util.List;
+import java.util.Optional;
 
 /** API tokens. */
 record TokenResource(Rows rows) implements Resource {
@@ -39,10 +40,20 @@ record TokenResource(Rows rows) implements Resource {
     }
 
     @Override
+    public Optional<String> parent(Edit edit) {
+        return user(edit).map(Section.USERS::entry);
+    }
+
+    @Override
     public ByteString revert(Reversal reversal) {
         ByteString old = reversal.exact();
         if (old.isEmpty() || old.equals(reversal.current())) {
             return old;
+        }
+        if (user(reversal.edit())
+                .filter(rows.store().local(AccessTables.REVOCATIONS)::containsKey)
+                .isPresent()) {
+            return reversal.skip("its user is revoked");
         }
         String name = reversal.edit().name();
         RevokedUsers revoked = rows.store().local(AccessTables.REVOCATIONS)::containsKey;
@@ -69,6 +80,13 @@ record TokenResource(Rows rows) implements Resource {
                 ? reversal.skip(
                         "another token has its secret; repeat the undo once that is revoked")
                 : old;
+    }
+
+    private static Optional<String> user(Edit edit) {
+        return Optional.of(edit.before())
+                .filter(old -> !old.isEmpty())
+                .map(old -> decode(edit.name(), old).getToken().getUser())
+                .filter(user -> !user.isEmpty());
     }
 
     private static StoredToken decode(String name, ByteString value) {

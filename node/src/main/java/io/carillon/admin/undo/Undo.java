@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Undo {
     /** Sections that every node has in memory, and that affect many clients. */
     private static final List<Section> SHARED =
-            List.of(Section.ACCESS, Section.BANS, Section.TOKENS, Section.ACL, Section.GROUPS);
+            List.of(Section.ACCESS, Section.BANS, Section.ACL, Section.GROUPS);
 
     private interface Writer {
         void write(List<Edit> edits) throws Refused;
@@ -49,6 +49,7 @@ final class Undo {
         // The row first: without it, a disabled user of the password file would be enabled.
         revert(Section.USERS, this::write);
         revert(Section.PASSWORD_FILE, this::write);
+        revert(Section.TOKENS, edits -> restrict(edits, grants));
         for (Edit grant : grants.reversed()) {
             write(List.of(grant));
         }
@@ -99,7 +100,13 @@ final class Undo {
         List<Edit> edits = new ArrayList<>();
         for (Edit edit : recorded) {
             ByteString current = values.next();
-            if (current.equals(edit.before()) || (labels && report.mayHaveSkipped(edit.name()))) {
+            if (current.equals(edit.before())) {
+                continue;
+            }
+            if (resource.parent(edit).filter(report::mayHaveSkipped).isPresent()) {
+                if (!labels) {
+                    report.skip(edit, "its user was not restored");
+                }
                 continue;
             }
             Edit undo =

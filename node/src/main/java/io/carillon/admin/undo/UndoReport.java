@@ -42,7 +42,7 @@ final class UndoReport {
         }
     }
 
-    /** Such an entry keeps its owner label: the old one could get an unrelated entry pruned. */
+    /** The name may be another entry now, which must not inherit an owner label or token. */
     boolean mayHaveSkipped(String entry) {
         return skipped.size() == REMEMBERED_MAX || skipped.contains(entry);
     }

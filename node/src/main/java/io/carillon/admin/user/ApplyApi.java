@@ -93,8 +93,8 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
             users.newNames().after(created);
             audit(results.stream().limit(request.getPutCount()), "ApplyUsers put");
             audit(results.stream().skip(request.getPutCount()), "ApplyUsers prune");
-        } else if (request.getWithImpact() && pending.size() == 1) {
-            response.setImpact(dryRuns.impactOf(pending.getFirst().write()));
+        } else if (request.getWithImpact() && !pending.isEmpty()) {
+            response.setImpact(dryRuns.impactOf(pending.stream().map(Pending::write).toList()));
         }
         results.forEach(response::addResults);
         return response.build();

@@ -6,6 +6,7 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
 import io.carillon.config.schema.Values;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,6 +74,13 @@ public record AdminConfig(
                     Types.PATH,
                     "/etc/carillon/connector-files",
                     "The only directory whose files API-defined sinks and bridges may use; default: connector-files in node.dataDir");
+
+    public static final Key<Long> UNDO_RETENTION =
+            KEYS.of(
+                    "admin.undoRetention",
+                    Units.millis("0", "366d"),
+                    "7d",
+                    "How long deleted users, groups and rules, and each apply, can be restored; 0 turns undo off. The shortest value of any node applies");
 
     public static AdminConfig from(Values values, Problems problems) {
         AdminConfig config =

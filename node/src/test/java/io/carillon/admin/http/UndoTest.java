@@ -141,6 +141,19 @@ final class UndoTest {
     }
 
     @Test
+    void aTokenReturnsOnlyWithItsOwnUser() throws IOException {
+        apply(
+                0,
+                "4 changes",
+                "{users: {a: {}, b: {}}, tokens: {ta: {role: publish, user: a}, tb: {role: publish, user: b}}}",
+                "--issue-tokens");
+        String pruned = id(apply(0, "4 changes", "{users: {}, tokens: {}}", "--prune"));
+        apply(0, "1 change", "users: {b: {password: other}}", "");
+        run(1, "tokens.tb: its user was not restored", "undo " + pruned);
+        assertFalse(run(0, "ta:", "export --only=tokens").contains("tb:"));
+    }
+
+    @Test
     void pruningNeitherEditsThePasswordFileNorEnablesItsUsers() throws IOException {
         for (String name : List.of("ana", "ben")) {
             http(

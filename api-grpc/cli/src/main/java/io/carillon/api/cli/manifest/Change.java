@@ -91,6 +91,8 @@ record Change(
                     "connected clients that would lose access: " + found.getClients() + " " + some);
         }
 
+        found.getTotalsList()
+                .forEach(total -> parts.add(total.getDescription() + ": " + total.getCount()));
         if (found.getIncompleteNodesCount() > 0) {
             parts.add("not fully checked on " + String.join(", ", found.getIncompleteNodesList()));
         }
