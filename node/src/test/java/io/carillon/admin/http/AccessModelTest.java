@@ -195,22 +195,11 @@ final class AccessModelTest extends AccessFixture {
         change(before, "DELETE users/" + user, "");
         verify();
         model = before;
-        List<String> groups =
-                Stream.of("g1", "g2")
-                        .filter(each -> model.facts.contains(user + " in " + each))
-                        .map(each -> "'" + each + "'")
-                        .toList();
-        secrets.put(
-                user,
-                ok(
-                                "PUT users/" + user,
-                                "{'generateSecret':true,'groups':%s,'rules':%s,'disabled':%s}"
-                                        .formatted(
-                                                groups,
-                                                rules(user, ""),
-                                                model.facts.contains("disabled " + user)))
-                        .get("secret")
-                        .getAsString());
+        if (random.nextBoolean()) {
+            restart();
+        }
+        history.add("undo");
+        ok("POST changes/" + rows(ok("GET changes", ""), "changes", "id").getFirst() + "/undo", "");
     }
 
     /** Compares the dry run with the model, then commits. */

@@ -103,6 +103,24 @@ final class OfflineAccessTest extends AccessFixture {
     }
 
     @Test
+    void onlyARevocationDropsTheWillOfADisconnectedClient() throws Exception {
+        start("cluster.shards=1");
+        try (UserClient watcher = connect(null, null);
+                UserClient ann =
+                        new UserClient(mqtt(), "a", "ann", device("ann"), 0, "revoked").accepted();
+                UserClient ben =
+                        new UserClient(mqtt(), "b", "ben", device("ben"), 0, "disabled")
+                                .accepted()) {
+            assertTrue(watcher.subscribes("#"));
+            ok("POST users/ann/revoke", "{}");
+            ann.awaitClosed();
+            ok("PATCH users/ben", "{'disabled':true}");
+            ben.awaitClosed();
+            assertEquals("disabled", watcher.nextTopic());
+        }
+    }
+
+    @Test
     void explainAppliesTheLastTokenOfAnOfflineClient() throws Exception {
         String key = "0123456789abcdef".repeat(2);
         String[] settings = {
@@ -178,7 +196,7 @@ final class OfflineAccessTest extends AccessFixture {
             command("is added", "acl allow subscribe pay/# --user ann");
             command("ann .* subscribe +#", "acl remove 1 --user ann --dry-run");
             command("user +ann .*loses connect", "user remove ann --dry-run");
-            command("yes", "acl check --user ann connect");
+            command("yes", "acl check --user ann receive pay/1");
         }
     }
 }

@@ -102,19 +102,13 @@ final class AclCommand {
             @Parameters(
                             index = "0",
                             paramLabel = "publish|subscribe",
-                            description =
-                                    "The action; receive checks the delivery of a message, and connect the login.")
+                            description = "The action; receive checks the delivery of a message.")
                     String verb,
             @Parameters(
                             index = "1",
-                            arity = "0..1",
-                            defaultValue = "",
                             paramLabel = "TOPIC",
                             description = "Topic, or filter to subscribe to.")
                     String topic) {
-        if (topic.isEmpty() && action(verb) != Action.CONNECT) {
-            throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "TOPIC is missing");
-        }
         CheckAclRequest.Builder request =
                 CheckAclRequest.newBuilder()
                         .setUser(user)
@@ -141,15 +135,12 @@ final class AclCommand {
     private static Action action(String verb) {
         return switch (verb) {
             case "publish" -> Action.PUBLISH;
-            case "connect" -> Action.CONNECT;
             case "receive" -> Action.RECEIVE;
             case "subscribe" -> Action.SUBSCRIBE;
             default ->
                     throw new Problem(
                             Problem.Kind.WRONG_ARGUMENTS,
-                            "unknown action '"
-                                    + verb
-                                    + "'; use publish, subscribe, receive or connect");
+                            "unknown action '" + verb + "'; use publish, subscribe or receive");
         };
     }
 
