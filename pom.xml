@@ -56,6 +56,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <saslprep.version>2.2</saslprep.version>
     <nimbus-jose.version>10.10</nimbus-jose.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <jspecify.version>1.0.1</jspecify.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
@@ -390,6 +391,12 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose.version}</version>
+      </dependency>
+      <!-- Single sign-on for the console: the messages and checks of OpenID Connect. -->
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${nimbus-oidc.version}</version>
       </dependency>
       <!-- Passwords as SCRAM's clients prepare them (RFC 4013): 50 KB, mostly Unicode's tables. -->
       <dependency>

@@ -113,6 +113,14 @@ async function post(name, request, signal) {
     body: JSON.stringify(request ?? {}),
     signal,
   }).catch(() => undefined);
+  return successful(response);
+}
+
+/**
+ * Throws a {@link Problem} for any other response.
+ * @param {Response | undefined} response
+ */
+export async function successful(response) {
   if (response?.ok) return response;
   // Any other error page comes from a proxy.
   if (response?.headers.get('content-type') !== 'application/problem+json') throw unanswered();

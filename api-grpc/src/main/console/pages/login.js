@@ -3,6 +3,7 @@
 import { logIn } from '../api.js';
 import { field, form } from '../parts/forms.js';
 import { section } from '../parts/layout.js';
+import { beginSignOn, finishSignOn, isCallback, offersSignOn } from '../sign-on.js';
 import { html } from '../toolkit.js';
 
 /**
@@ -17,9 +18,19 @@ export function login(view, done) {
     field('User', 'user', { required: true, complete: 'username' }),
     field('Password', 'password', { type: 'password', required: true, complete: 'current-password' }),
   ];
+  const signOn = section(
+    'With your organization’s account',
+    form('Log in with single sign-on', [], () => view.act(beginSignOn)),
+  );
+  let offered = false;
+  view.load(async () => {
+    offered = await offersSignOn();
+  });
+  if (isCallback()) view.act(() => finishSignOn().then(done));
   view.show(
     () => html`<div class="login">
       <h1>Log in</h1>
+      ${offered ? signOn : ''}
       ${section(
         'With a token',
         html`<p class="quiet">

@@ -86,6 +86,8 @@ listeners:
       #userNameAsClientId: false
       # Accept the unverified user name of an anonymous client, as Mosquitto does without a password file
       #trustUserName: false
+      # Ignore the ?SDK=... that the AWS IoT Device SDKs append to the user name
+      #ignoreSdkSuffix: false
     #acl:
       # Overrides acl.file for this listener
       #file: acl.yaml
@@ -115,15 +117,17 @@ auth:
   jwt:
     # The token issuer's public keys: a JWKS URL, a JWKS file or a PEM file
     #keys: https://login.example.org/keys
-    # CA certificates (PEM) for the JWKS URL; defaults to the Java trust store
+    # CA certificates (PEM) for the identity provider; defaults to the Java trust store
     #keysCa: issuer-ca.pem
     # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
+    # Disconnect clients whose token was signed by a key that the issuer no longer publishes
+    #disconnectOnKeyWithdrawal: false
     # File containing the secret for HS256, HS384 and HS512; a trailing newline is ignored
     #secretFile: issuer-secret
-    # Accepted signature algorithms
+    # Accepted signature algorithms; with discovery, defaults to all but HS
     #algorithms: ES256, RS256, HS256
-    # Required issuer (iss claim)
+    # Required issuer (iss claim); without auth.jwt.keys, the URL for OpenID Connect discovery
     #issuer: https://login.example.org
     # Accepted audiences (aud claim); a token must match at least one
     #audience: mqtt
@@ -139,6 +143,19 @@ auth:
     #publishClaim: mqtt.publish
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
     #subscribeClaim: mqtt.subscribe
+    introspection:
+      # The broker's OAuth client ID; enables introspection (RFC 7662) of opaque tokens
+      #clientId: carillon
+      # File containing the broker's OAuth client secret
+      #clientSecretFile: client-secret
+      # Introspection endpoint; discovered from auth.jwt.issuer unless auth.jwt.keys is set
+      #url: https://login.example.org/introspect
+      # Maximum concurrent introspection requests; further clients wait
+      #maxCalls: 64
+      # How long a response is cached, and so how long a revoked token can still log in; off disables the cache
+      #cache: 1m
+      # Maximum number of cached tokens
+      #maxCacheEntries: 10000
   http:
     # Authentication webhook: receives a JSON POST for clients that no other method recognizes
     #url: https://accounts.example.org/mqtt
@@ -643,6 +660,31 @@ admin:
     #clientCa: clients-ca.pem
     # Roles for client certificates, by the subject's common name (CN)
     #clients: grafana=read, ops=admin
+  oidc:
+    # Issuer URL of the OpenID Connect provider for administrators
+    #issuer: https://login.example.org
+    # CA certificates (PEM) for the provider; defaults to the Java trust store
+    #ca: issuer-ca.pem
+    # The console's OAuth client ID
+    #clientId: carillon-console
+    # File containing the console's client secret; omit it for a public client
+    #clientSecretFile: client-secret
+    # The console's URL, registered with the provider as the redirect URI; enables single sign-on
+    #redirectUrl: https://mqtt-admin.example.org/
+    # Scopes that single sign-on requests
+    #scopes: openid, profile, email
+    # How long a console session lasts after single sign-on
+    #sessionLifetime: 8h
+    # Audiences (aud claim) of the provider's bearer tokens; enables them for the API and carillonctl
+    #audience: carillon-admin
+    # Also accept opaque bearer tokens, by introspection with the console's client ID and secret
+    #introspection: false
+    # Claims that name the person in the audit log; the first one present is used
+    #userClaims: preferred_username, email, sub
+    # Claim that admin.oidc.roles maps to a role; use dots for nested claims
+    #rolesClaim: groups
+    # Roles by claim value; the highest match applies, and no match means no access
+    #roles: mqtt-admins=admin, support=read
 
 # Metrics for Prometheus and health checks.
 http:

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import mqtt from 'mqtt';
 import { launch } from '../chromium.mjs';
 
-const BIN = fileURLToPath(new URL('../../../../target/carillon/bin', import.meta.url));
+export const BIN = fileURLToPath(new URL('../../../../target/carillon/bin', import.meta.url));
 /** Options of Java with which nodes that live for a minute take least processor time. */
 const SHORT_LIFE = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 const ROLES = ['read', 'operate', 'admin'];
@@ -31,7 +31,7 @@ export class Plant {
   });
   #launcher;
 
-  async start() {
+  async start(moreSettings = []) {
     await once(this.#service.listen(0, this.host), 'listening');
     const digest = (role) => createHash('sha256').update(tokenOf(role)).digest('hex');
     writeFileSync(join(this.folder, 'tokens'), ROLES.map((role) => `${role}-token ${role} ${digest(role)}\n`).join(''));
@@ -53,6 +53,7 @@ export class Plant {
       `sinks.alarms.http.url=${this.target.url}`,
       `bridges.cloud.remotes=${this.host}:1885`, // the cluster's own third node
       'bridges.cloud.topics=export/# out 1 "" cloud/',
+      ...moreSettings,
     ];
     const options = ['--base-dir', this.folder, '--host', this.host, ...settings.flatMap((each) => ['--set', each])];
     const said = await this.#launch('carillon-cluster', options);
@@ -60,7 +61,7 @@ export class Plant {
       ([, name, port, pid, log]) => {
         const ready = /carillon ready.*/.exec(readFileSync(log, 'utf8'))[0];
         const sensors = Number(/mqttsn [\d.]+:(\d+)/.exec(ready)[1]);
-        return { name, port: Number(port), pid: Number(pid), sensors, url: /console (\S+);/.exec(ready)[1] };
+        return { name, port: Number(port), pid: Number(pid), sensors, log, url: /console (\S+);/.exec(ready)[1] };
       },
     );
     this.url = this.nodes[0].url;

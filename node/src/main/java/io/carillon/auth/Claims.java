@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,13 @@ public record Claims(Map<String, ?> values) {
             return Instant.ofEpochSecond(seconds.longValue());
         }
         throw new AuthException(name + " is not a number of seconds since 1970");
+    }
+
+    /** Like {@link #text}, but empty for any other value. */
+    public Optional<String> textIfAny(String name) {
+        return find(name) instanceof String text && !text.isBlank()
+                ? Optional.of(text)
+                : Optional.empty();
     }
 
     public boolean has(String name) {

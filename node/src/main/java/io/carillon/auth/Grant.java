@@ -27,4 +27,9 @@ public record Grant(
         publish = publish == null ? null : List.copyOf(publish);
         subscribe = subscribe == null ? null : List.copyOf(subscribe);
     }
+
+    /** True if at most the expiry differs. */
+    public boolean hasPermissionsOf(Grant other) {
+        return equals(new Grant(other.groups, other.publish, other.subscribe, expiry));
+    }
 }

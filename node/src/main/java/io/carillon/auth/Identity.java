@@ -77,7 +77,7 @@ public record Identity(
         return of(userName, login, grant, Proof.FOR_CLIENT_ID);
     }
 
-    private static Identity of(String userName, Login login, Grant grant, Proof proof) {
+    public static Identity of(String userName, Login login, Grant grant, Proof proof) {
         return new Identity(
                 login.clientId(),
                 userName,

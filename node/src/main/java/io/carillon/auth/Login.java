@@ -50,6 +50,20 @@ public record Login(
                 listener);
     }
 
+    public Login withPassword(byte @Nullable [] other) {
+        return new Login(
+                clientId,
+                userName,
+                other,
+                certificate,
+                certifiedName,
+                origin,
+                forwardedBy,
+                address,
+                localAddress,
+                listener);
+    }
+
     /** True if it has proven to have a certificate. */
     public boolean isCertified() {
         return certificate != null || certifiedName != null;

@@ -5,7 +5,9 @@ import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.IntrospectionConfig;
 import io.carillon.config.auth.JwtKeys;
+import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.bridge.BridgeConfig;
@@ -97,6 +99,7 @@ public record CarillonConfig(
                                     PasswordConfig.KEYS,
                                     CertificateConfig.KEYS,
                                     JwtKeys.KEYS,
+                                    IntrospectionConfig.KEYS,
                                     WebhookConfig.KEYS),
                             Section.of(
                                     "acl",
@@ -135,7 +138,8 @@ public record CarillonConfig(
                                     "The admin API, used by carillonctl and the console.",
                                     AdminConfig.KEYS,
                                     AdminHttpConfig.KEYS,
-                                    AdminTlsConfig.KEYS),
+                                    AdminTlsConfig.KEYS,
+                                    OidcConfig.KEYS),
                             Section.of(
                                     "http",
                                     "Metrics for Prometheus and health checks.",

@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.IntrospectionConfig;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
@@ -30,6 +31,8 @@ final class Fallbacks {
                     PasswordConfig.FILE,
                     JwtKeys.PUBLIC_KEYS,
                     JwtKeys.SECRET_FILE,
+                    JwtKeys.ISSUER,
+                    IntrospectionConfig.CLIENT_ID,
                     WebhookConfig.URL);
 
     private static final String POD_ZONE = "POD_ZONE";

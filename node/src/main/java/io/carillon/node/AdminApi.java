@@ -148,7 +148,7 @@ record AdminApi(
                                 core.metadata(),
                                 core.time(),
                                 config.get(AdminConfig.UNDO_RETENTION)));
-        AdminServer server = serveGrpc(control, handlers, changes);
+        AdminServer server = serveGrpc(control, handlers, changes, parts);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
         core.metadata()
                 .watch(
@@ -186,7 +186,8 @@ record AdminApi(
         certificates.watch("admin.tls", files, server::reloadCertificates);
     }
 
-    private AdminServer serveGrpc(NodeControl control, Handlers handlers, ChangeHistory changes)
+    private AdminServer serveGrpc(
+            NodeControl control, Handlers handlers, ChangeHistory changes, ShutdownStack parts)
             throws StartException {
         AdminConfig admin = config().admin();
         try {
@@ -195,6 +196,7 @@ record AdminApi(
                             config(),
                             core.access().passwords(),
                             new StoredTokens(core.metadata(), core.time()),
+                            AdminSetup.provider(config(), core.access(), parts),
                             revokedUsers()),
                     control,
                     services(new NodeFanOut(control), handlers, changes),

@@ -4,21 +4,27 @@ import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.ApiTokens;
+import io.carillon.api.access.IdentityProvider;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.http.HttpSettings;
 import io.carillon.api.server.AdminSettings;
 import io.carillon.api.v1.ClientLimits;
+import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.Login;
+import io.carillon.auth.oidc.AdminProvider;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.node.AdminConfig;
 import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.node.deployment.StartException;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +41,7 @@ final class AdminSetup {
             CarillonConfig config,
             PasswordLogins passwords,
             ApiTokens apiTokens,
+            Optional<IdentityProvider> provider,
             RevokedUsers revoked) {
         AdminConfig admin = config.admin();
         return new AdminSettings(
@@ -53,7 +60,28 @@ final class AdminSetup {
                 roles(admin.tls().map(AdminTlsConfig::clients).orElse(Map.of())),
                 admin.users().isEmpty() ? AdminUsers.NONE : users(admin, passwords.operatorCheck()),
                 revoked,
-                proxies(admin));
+                proxies(admin),
+                provider);
+    }
+
+    static Optional<IdentityProvider> provider(
+            CarillonConfig config, ClientAccess access, ShutdownStack parts) throws StartException {
+        Optional<OidcConfig> oidc = config.admin().oidc();
+        if (oidc.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    parts.add(
+                            "single sign-on",
+                            new AdminProvider(
+                                    oidc.get(),
+                                    access.providers().admins().orElseThrow(),
+                                    access::isLockedOut,
+                                    InstantSource.system())));
+        } catch (AuthException e) {
+            throw new StartException("admin.oidc can't be used: " + e.getMessage());
+        }
     }
 
     static HttpSettings http(CarillonConfig config, AdminHttpConfig http) {

@@ -42,6 +42,7 @@ import io.carillon.node.guard.OverloadGuard;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.LoopWatch;
+import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
@@ -227,6 +228,7 @@ public final class Broker implements AutoCloseable {
                                     deployment::logStats,
                                     loops::delays))
                     .show(List.of(LoginMetrics.table(core.access().logins())))
+                    .show(ProviderMetrics.tables(core.access().providers()::statuses))
                     .show(List.of(BridgeMetrics.table(bridges::states)))
                     .show(List.of(SinkMetrics.table(sinks::statuses)))
                     .show(
@@ -443,6 +445,7 @@ public final class Broker implements AutoCloseable {
                         config.usesUserNameAsClientId(listener),
                         config.find(AuthConfig.CLIENT_ID_PREFIX).orElse(""),
                         config.get(AclKeys.DROP_DENIED_WILL),
-                        config.get(MqttKeys.QUEUE_PREFIX)));
+                        config.get(MqttKeys.QUEUE_PREFIX),
+                        listener.access().ignoreSdkSuffix()));
     }
 }

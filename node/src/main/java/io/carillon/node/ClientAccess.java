@@ -24,6 +24,7 @@ import io.carillon.auth.acl.ListenerAcls;
 import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
 import io.carillon.auth.jwt.TokenCheck;
+import io.carillon.auth.jwt.TokenMethod;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
@@ -67,7 +68,8 @@ final class ClientAccess implements Reloadable, AutoCloseable {
     private final StoredAccess stored;
     private final PasswordLogins passwords;
 
-    private final Optional<CredentialCheck> tokens;
+    private final IdentityProviders providers;
+    private final BanCheck bans;
     private final Optional<CredentialCheck> webhook;
     private final ListenerAcls rules;
     private final Access access;
@@ -81,6 +83,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
             ShutdownStack parts)
             throws StartException, AuthException {
         this.parts = parts;
+        this.bans = bans;
         this.config = config;
         AuthConfig auth = config.auth();
         InstantSource clock = InstantSource.system();
@@ -92,14 +95,9 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                         new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
                         () -> System.nanoTime() - begin,
                         logins.heldOff());
-        tokens =
-                auth.jwt().isPresent()
-                        ? Optional.of(
-                                parts.add(
-                                        "tokens",
-                                        new TokenCheck(auth.jwt().get(), clock, failures)))
-                        : Optional.empty();
+
         stored = new StoredAccess(metadata, clock);
+        providers = new IdentityProviders(config, failures, stored::requestReview, parts);
         passwords = new PasswordLogins(config, stored, failures, logins, timer, parts);
         webhook =
                 auth.webhook().isPresent()
@@ -182,20 +180,30 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         }
 
         stored.tick();
+        providers.tick();
         passwords.globalFile().ifPresent(PasswordFileEdits::tick);
     }
 
-    /** The cheapest check comes first; the webhook last, because it may know every client. */
+    /** The cheapest check comes first; introspection last, so that it sees no known password. */
     private List<CredentialCheck> checks(ListenerAccess listener, boolean withPasswords) {
         List<CredentialCheck> checks = new ArrayList<>();
-        tokens.ifPresent(checks::add);
+        Optional<TokenCheck> tokens = providers.clients();
+        if (tokens.isPresent()) {
+            checks.add(tokens.get());
+        }
+        Optional<CredentialCheck> opaque =
+                tokens.isPresent() ? tokens.get().opaque() : Optional.empty();
         if (withPasswords) {
             boolean trustsUnknownNames =
                     listener.trustUserName()
                             && listener.applyTo(config.auth()).passwords().isEmpty();
-            checks.add(passwords.check(listener, webhook.isPresent() || trustsUnknownNames));
+            checks.add(
+                    passwords.check(
+                            listener,
+                            opaque.isPresent() || webhook.isPresent() || trustsUnknownNames));
         }
         webhook.ifPresent(checks::add);
+        opaque.ifPresent(checks::add);
         return checks;
     }
 
@@ -206,11 +214,15 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                 new ArrayList<>(List.of(certificates, Sensors.users(config)));
         checks.addAll(checks(listener, true));
         Authenticator anonymous = new AnonymousAuthenticator(auth.allowAnonymous());
+        List<EnhancedAuthenticator> enhanced = new ArrayList<>(passwords.scram(listener));
+        if (providers.clients().isPresent()) {
+            enhanced.add(new TokenMethod(providers.clients().get()));
+        }
         return new ListenerLogins.Methods(
                 new AuthenticatorChain(
                         checks,
                         listener.trustUserName() ? new TrustedUserNames(anonymous) : anonymous),
-                passwords.scram(listener).stream()
+                enhanced.stream()
                         .<EnhancedAuthenticator>map(
                                 method -> new CertifiedMethod(method, certificates))
                         .toList());
@@ -276,6 +288,15 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                                     ? Optional.of(identity)
                                     : Optional.empty();
                         });
+    }
+
+    IdentityProviders providers() {
+        return providers;
+    }
+
+    /** Whether a user name is banned or revoked. */
+    boolean isLockedOut(String user) {
+        return bans.ofUser(user) != null || stored.policy().isRevoked(user);
     }
 
     StoredAccess stored() {

@@ -4,6 +4,7 @@ import io.carillon.api.access.TokenFile;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.acl.AclException;
 import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.jwt.ClientSecret;
 import io.carillon.auth.jwt.KeyFiles;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
@@ -11,6 +12,7 @@ import io.carillon.auth.remote.RemoteService;
 import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.cluster.PeerTlsConfig;
@@ -103,6 +105,11 @@ public final class FileCheck {
     }
 
     private void servers(CarillonConfig config) {
+        parse("admin.oidc", config.admin().oidc().map(OidcConfig::tokens), KeyFiles::check);
+        parse(
+                "admin.oidc.clientSecretFile",
+                config.admin().oidc().flatMap(OidcConfig::clientSecretFile),
+                ClientSecret::read);
         parse("admin.tokens", config.admin().tokens(), TokenFile::new);
         parse(
                 "admin.tls",

@@ -2,7 +2,9 @@ package io.carillon.node;
 
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.IntrospectionConfig;
 import io.carillon.config.auth.JwtConfig;
+import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.bridge.BridgeConfig;
@@ -45,6 +47,10 @@ final class SecretFiles {
                         config.clusterTls().map(PeerTlsConfig::privateKey),
                         auth.passwords().map(PasswordConfig::file),
                         auth.jwt().flatMap(JwtConfig::secret),
+                        auth.jwt()
+                                .flatMap(JwtConfig::introspection)
+                                .map(IntrospectionConfig::clientSecretFile),
+                        config.admin().oidc().flatMap(OidcConfig::clientSecretFile),
                         auth.webhook().flatMap(WebhookConfig::headerFile));
         Stream<Path> bridges =
                 config.bridges().values().stream()

@@ -61,6 +61,7 @@ final class SessionFields {
     private static final int RECHECK = 70;
     private static final int PAUSED = 71;
     private static final int WINDOW = 80;
+    private static final int RENEW = 81;
 
     private static final int RETAIN = 4;
 
@@ -109,6 +110,7 @@ final class SessionFields {
             case Command(_, Packets _), Command(_, NotSent _) -> TO_SESSION;
             case Command(_, Recheck _) -> RECHECK;
             case Command(_, SessionCommand.Window _) -> WINDOW;
+            case Command(_, SessionCommand.Renew _) -> RENEW;
             case SessionMessage.Paused _ -> PAUSED;
             case Command(_, Flow _) -> FLOW;
             case Attached _ -> ATTACHED;
@@ -148,6 +150,9 @@ final class SessionFields {
             case RECHECK -> new Command(connection, in.getFlag() ? Recheck.REWIND : Recheck.PAUSE);
             case WINDOW ->
                     new Command(connection, new SessionCommand.Window(getReceiveMaximum(in)));
+            case RENEW ->
+                    new Command(
+                            connection, new SessionCommand.Renew(Principal.from(in), in.getFlag()));
             case PAUSED -> new SessionMessage.Paused(connection);
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
@@ -230,6 +235,10 @@ final class SessionFields {
             case NotSent(var items) ->
                     PacketFields.put(out, items.stream().map(NotSentPackets::encode).toList());
             case SessionCommand.Window(int ceiling) -> out.putNumber(ceiling);
+            case SessionCommand.Renew(Principal principal, boolean dropWill) -> {
+                principal.putTo(out);
+                out.putFlag(dropWill);
+            }
             case Recheck step -> out.putFlag(step == Recheck.REWIND);
             case Flow(boolean congested) -> out.putFlag(congested);
         }

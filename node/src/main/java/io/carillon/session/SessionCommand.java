@@ -2,6 +2,7 @@ package io.carillon.session;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.record.DisconnectReason;
+import io.carillon.record.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public sealed interface SessionCommand
                 SessionCommand.Packets,
                 SessionCommand.Flow,
                 SessionCommand.Window,
+                SessionCommand.Renew,
                 SessionCommand.Detach {
 
     /** The client takes packets again. */
@@ -29,6 +31,12 @@ public sealed interface SessionCommand
 
     /** The client is fast, and its in-flight window may grow to this size. From feature level 3. */
     record Window(int ceiling) implements SessionCommand {}
+
+    /**
+     * A renewed token has changed the client's groups, or no longer permits its will. Idempotent.
+     * From feature level 3.
+     */
+    record Renew(Principal principal, boolean dropWill) implements SessionCommand {}
 
     /** The two steps that offer withheld messages again. From feature level 3. */
     enum Recheck implements SessionCommand {

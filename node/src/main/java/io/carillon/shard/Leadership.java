@@ -345,6 +345,7 @@ final class Leadership {
             // The scheduler asks the channel itself whether it is congested.
             case SessionCommand.Flow _ ->
                     withSession(clientId, attachment, (client, _) -> scheduler.wake(client));
+            case SessionCommand.Renew renewal -> renew(clientId, attachment, renewal);
             case SessionCommand.Detach end -> detach(clientId, attachment, end, receipt);
         }
     }
@@ -370,19 +371,34 @@ final class Leadership {
         }
     }
 
-    /** Runs for a live attachment only: frames of an older one are dropped. */
     private void withSession(
             String clientId, long attachment, BiConsumer<Client, DurableSession> command) {
-        Client client = context.clients().get(clientId);
-        if (client == null || client.attachment != attachment || client.session == null) {
-            return;
+        Client client = attached(clientId, attachment);
+        if (client != null && client.session != null) {
+            run(client, client.session, command);
         }
+    }
+
+    private void renew(String clientId, long attachment, SessionCommand.Renew renewal) {
+        Client client = attached(clientId, attachment);
+        if (client != null) {
+            run(client, renewal, attachments::renew);
+        }
+    }
+
+    /** Null for an older attachment, whose commands are dropped. */
+    private @Nullable Client attached(String clientId, long attachment) {
+        Client client = context.clients().get(clientId);
+        return client != null && client.attachment == attachment ? client : null;
+    }
+
+    private <T> void run(Client client, T argument, BiConsumer<Client, T> command) {
         ClientChannel channel = client.channel;
         if (channel == null) {
             return;
         }
         try {
-            command.accept(client, client.session);
+            command.accept(client, argument);
         } catch (RuntimeException e) {
             logUnexpected(e);
             if (!(e instanceof ShardStopped && isLost())) {

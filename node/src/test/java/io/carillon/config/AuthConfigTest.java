@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests who may connect, by what is configured and what is not. */
 final class AuthConfigTest {
+    private static final String ADMINS =
+            "admin.oidc.issuer=https://a.example admin.oidc.roles=a=read admin.oidc.audience=api ";
+
     @TempDir static Path folder;
 
     @BeforeEach
@@ -36,6 +39,8 @@ final class AuthConfigTest {
                 "auth.jwt.secretFile=FILE auth.jwt.algorithms=HS256",
                 "auth.jwt.keys=https://a.example/keys auth.jwt.algorithms=ES256",
                 "auth.http.url=http://127.0.0.1:8080/mqtt",
+                "auth.jwt.issuer=https://a.example",
+                "auth.jwt.introspection.url=https://a.example auth.jwt.introspection.clientId=c auth.jwt.introspection.clientSecretFile=FILE",
                 "listeners.a.type=mqtts listeners.a.bind=127.0.0.1:1 listeners.a.tls.certificate=FILE"
                         + " listeners.a.tls.privateKey=FILE listeners.a.tls.clientCa=FILE"
                         + " listeners.a.tls.clientAuth=optional"
@@ -75,6 +80,11 @@ final class AuthConfigTest {
                         + " | auth.jwt.secretFile and an algorithm such as HS256 in",
                 "auth.jwt.keys=http://a.example/keys auth.jwt.algorithms=ES256"
                         + " | option --set: auth.jwt.keys: 'http://a.example/keys' is not a URL that",
+                "auth.jwt.issuer=http://a.example | option --set: auth.jwt.issuer needs keys",
+                "admin.oidc.issuer=https://a.example | option --set: admin.oidc.issuer needs admin.oidc.roles",
+                ADMINS + "auth.jwt.issuer=https://a.example | option --set: a device",
+                ADMINS
+                        + "auth.jwt.issuer=https://a.example auth.jwt.audience=mqtt,api | option --set: a device",
                 "auth.jwt.issuer=me | option --set: auth.jwt.issuer needs keys that verify tokens",
                 "auth.http.url=https://me:secret@a.example | option --set: auth.http.url: "
             })

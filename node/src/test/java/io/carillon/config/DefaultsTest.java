@@ -40,6 +40,11 @@ final class DefaultsTest {
             admin.http.bind 127.0.0.1:8480
             admin.http.enabled true
             admin.http.requestRate 2000
+            admin.oidc.introspection false
+            admin.oidc.rolesClaim groups
+            admin.oidc.scopes [openid, profile, email]
+            admin.oidc.sessionLifetime 28800000
+            admin.oidc.userClaims [preferred_username, email, sub]
             admin.undoRetention 604800000
             auth.allowAnonymous LOOPBACK
             auth.certificate.clientId NONE
@@ -51,6 +56,10 @@ final class DefaultsTest {
             auth.http.noAnswer DENY
             auth.http.timeout 3000
             auth.jwt.clockSkew 30000
+            auth.jwt.disconnectOnKeyWithdrawal false
+            auth.jwt.introspection.cache 60000
+            auth.jwt.introspection.maxCacheEntries 10000
+            auth.jwt.introspection.maxCalls 64
             auth.jwt.keysRefresh 600000
             auth.jwt.userClaim sub
             auth.passwords.failuresMax 10
@@ -222,7 +231,8 @@ final class DefaultsTest {
                         Map.of(),
                         Optional.empty(),
                         Optional.of(new AdminHttpConfig(loopback(8480), false, 2_000)),
-                        List.of()),
+                        List.of(),
+                        Optional.empty()),
                 config.admin());
         assertEquals(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.INFO), config.log());
         assertEquals(MemoryBudget.PLENTY, config.memory());

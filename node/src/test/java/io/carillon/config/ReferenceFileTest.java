@@ -72,6 +72,7 @@ final class ReferenceFileTest {
                         "clients-crl.pem",
                         "issuer-ca.pem",
                         "issuer-secret",
+                        "client-secret",
                         "accounts-ca.pem",
                         "accounts-header",
                         "admin-tokens",

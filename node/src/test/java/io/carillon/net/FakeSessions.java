@@ -72,6 +72,7 @@ final class FakeSessions implements SessionOwner {
             case NotSent(var items) -> notSent.addAll(items);
             case SessionCommand.Recheck step -> rechecks.add(step);
             case SessionCommand.Window(int ceiling) -> windows.add(ceiling);
+            case SessionCommand.Renew _ -> throw new AssertionError("no client here has a token");
             case SessionCommand.Flow _ -> drained++;
         }
     }

@@ -2,6 +2,7 @@ package io.carillon.node;
 
 import static java.util.stream.Collectors.joining;
 
+import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.cluster.replication.LogStats;
@@ -15,11 +16,13 @@ import io.carillon.node.cluster.ClusterMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
+import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,6 +83,8 @@ final class MetricsPage {
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
+        tables.addAll(
+                ProviderMetrics.tables(() -> Map.of(ANY, new ProviderStatus(null, Duration.ZERO))));
         tables.add(SinkMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.add(StoreMetrics.borrowers(() -> Collections.singletonMap(ANY, null)));
         tables.add(WorkQueueMetrics.table(() -> Collections.singletonMap(ANY, null)));

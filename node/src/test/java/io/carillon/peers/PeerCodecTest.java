@@ -135,6 +135,8 @@ final class PeerCodecTest {
                 new SessionMessage.Command(3, SessionCommand.Recheck.PAUSE),
                 new SessionMessage.Command(3, SessionCommand.Recheck.REWIND),
                 new SessionMessage.Command(3, new SessionCommand.Window(1_024)),
+                new SessionMessage.Command(
+                        3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
                 new SessionMessage.Paused(1),
                 new SessionMessage.Close(1, ReasonCode.SESSION_TAKEN_OVER, "taken over"),
                 new PeerMessage.Publishing(

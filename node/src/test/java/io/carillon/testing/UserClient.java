@@ -3,6 +3,7 @@ package io.carillon.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Disconnect;
@@ -16,6 +17,7 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,6 +56,51 @@ public final class UserClient extends RawConnection {
                         .reason();
     }
 
+    /** Connects with the method OAUTH2-JWT and a will on {@code will/CLIENT}. */
+    public UserClient(InetSocketAddress to, String clientId, String token, long expirySeconds)
+            throws IOException {
+        super(to, MqttVersion.V5);
+        Will will = new Will(message("will/" + clientId), QoS.AT_MOST_ONCE, false, 0, -1);
+        ConnectProperties properties =
+                new ConnectProperties(
+                        expirySeconds,
+                        100,
+                        Integer.MAX_VALUE,
+                        0,
+                        false,
+                        true,
+                        "OAUTH2-JWT",
+                        token.getBytes(UTF_8),
+                        UserProperties.NONE);
+        answer =
+                connect(
+                                new Connect(
+                                        MqttVersion.V5,
+                                        clientId,
+                                        true,
+                                        0,
+                                        will,
+                                        null,
+                                        null,
+                                        properties))
+                        .reason();
+    }
+
+    public UserClient renew(String token) throws IOException {
+        send(
+                new Auth(
+                        ReasonCode.RE_AUTHENTICATE,
+                        "OAUTH2-JWT",
+                        token.getBytes(UTF_8),
+                        null,
+                        UserProperties.NONE));
+        return this;
+    }
+
+    public void expectRenewed() throws IOException {
+        assertEquals(ReasonCode.SUCCESS, expect(Auth.class).reason());
+    }
+
     /** The reason code of one login. A null user is anonymous. */
     public static ReasonCode login(InetSocketAddress to, String user, String password)
             throws IOException {
@@ -67,6 +114,10 @@ public final class UserClient extends RawConnection {
             throws IOException {
         return new UserClient(to, "client-" + IDS.incrementAndGet(), user, password, 0, null)
                 .accepted();
+    }
+
+    public ReasonCode answer() {
+        return answer;
     }
 
     public UserClient accepted() {

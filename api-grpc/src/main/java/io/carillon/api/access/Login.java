@@ -31,7 +31,8 @@ public record Login(
         Map<String, Role> certificates,
         Optional<CaFile> clientCa,
         AdminUsers users,
-        TrustedProxies proxies) {
+        TrustedProxies proxies,
+        Optional<IdentityProvider> provider) {
     /**
      * Finds the user of this host whose program calls; given by callers that have no means to read
      * a token by themselves.
@@ -93,10 +94,16 @@ public record Login(
                     listed.get().name(), listed.get().role(), address, () -> roleOf(token));
         }
         String digest = TokenFile.sha256(token);
-        ApiTokens.Holder holder =
-                apiTokens
-                        .find(digest)
-                        .orElseThrow(() -> refused("an unknown or revoked token", here));
+        Optional<ApiTokens.Holder> stored = apiTokens.find(digest);
+        if (stored.isEmpty()) {
+            // Last, so that local tokens never depend on the provider.
+            Optional<Caller> person =
+                    provider.isPresent()
+                            ? provider.get().authenticate(token, address)
+                            : Optional.empty();
+            return person.orElseThrow(() -> refused("an unknown or revoked token", here));
+        }
+        ApiTokens.Holder holder = stored.get();
         Caller.Publisher publisher =
                 holder.role() == Role.PUBLISH
                         ? new Caller.Publisher(
@@ -128,7 +135,11 @@ public record Login(
      */
     private Optional<Caller> asOwner(Attributes connection, String address) {
         Supplier<OptionalInt> peer = connection.get(PEER_USER);
-        boolean onlyLocal = tokens.isEmpty() && certificates.isEmpty() && users.roles().isEmpty();
+        boolean onlyLocal =
+                tokens.isEmpty()
+                        && certificates.isEmpty()
+                        && users.roles().isEmpty()
+                        && provider.isEmpty();
         return onlyLocal
                         && !proxies.contains(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
                         && peer != null

@@ -3,6 +3,7 @@ package io.carillon.api.http;
 import io.carillon.api.ChangeHeader;
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.api.access.Login;
+import io.carillon.api.access.SignOnService;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.timing.RateLimiter;
 import io.grpc.Attributes;
@@ -50,10 +51,12 @@ final class HttpApi {
     private final TrustedProxies proxies;
     private final Map<String, ServerMethodDefinition<?, ?>> calls = new HashMap<>();
     private final List<Route> routes;
+    private final SignOnRoutes signOn;
 
-    HttpApi(HttpSettings settings, List<ServerServiceDefinition> services) {
+    HttpApi(HttpSettings settings, SignOnService signOn, List<ServerServiceDefinition> services) {
         this.bodyBytesMax = settings.bodyBytesMax();
         this.bodies = new Semaphore(Math.max(BODIES_BYTES, bodyBytesMax));
+        this.signOn = new SignOnRoutes(signOn);
         this.proxies = settings.proxies();
         this.rate = new RateLimiter(settings.requestRate(), settings.requestRate(), 1 << 12);
         for (ServerServiceDefinition service : services) {
@@ -84,6 +87,10 @@ final class HttpApi {
                                 + "; retry later, or raise admin.http.requestRate");
             }
             Url url = Url.of(request.uri());
+            if (url.path().startsWith(SignOnRoutes.PREFIX)) {
+                signOn.serve(exchange, url.path(), proxies.describe(peer, credentials));
+                return;
+            }
             Optional<Route> route = route(request.method(), url.path());
             if (route.isEmpty()) {
                 exchange.answer(file(request, url.path()));

@@ -1,6 +1,7 @@
 package io.carillon.api.http;
 
 import io.carillon.api.access.Login;
+import io.carillon.api.access.SignOnService;
 import io.carillon.api.web.HttpServers;
 import io.grpc.ServerServiceDefinition;
 import io.netty.bootstrap.ServerBootstrap;
@@ -44,9 +45,10 @@ public final class HttpListener implements AutoCloseable {
             NioServerSocketChannel socket,
             EventLoopGroup loop,
             Optional<SslContext> tls,
+            SignOnService signOn,
             List<ServerServiceDefinition> services)
             throws IOException {
-        HttpApi api = new HttpApi(settings, services);
+        HttpApi api = new HttpApi(settings, signOn, services);
         ChannelFuture bound =
                 new ServerBootstrap()
                         .group(loop)

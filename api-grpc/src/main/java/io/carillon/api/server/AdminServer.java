@@ -96,7 +96,8 @@ public final class AdminServer implements AutoCloseable {
                         settings.certificates(),
                         certificates.clientCa(),
                         settings.users(),
-                        settings.proxies());
+                        settings.proxies(),
+                        settings.provider());
         LoginSessions sessions = new LoginSessions(new NodeFanOut(control), InstantSource.system());
         Services services =
                 new Services(control, nodeServices, login, sessions, settings.revoked(), counts);
@@ -139,7 +140,13 @@ public final class AdminServer implements AutoCloseable {
             throws IOException {
         NioServerSocketChannel socket = new NioServerSocketChannel();
         return HttpListener.start(
-                settings, socket, loop, certificates.forHttp(), services.behind(socket, entrance));
+                settings,
+                socket,
+                loop,
+                certificates.forHttp(),
+                new SingleSignOn(
+                        services.login().provider(), services.sessions(), services.counts()),
+                services.behind(socket, entrance));
     }
 
     /** Reloads the files of admin.tls. If one is invalid, the previous ones stay in use. */

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.ApiTokens;
+import io.carillon.api.access.IdentityProvider;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
@@ -27,7 +28,8 @@ public record AdminSettings(
         Map<String, Role> certificates,
         AdminUsers users,
         RevokedUsers revoked,
-        TrustedProxies proxies) {
+        TrustedProxies proxies,
+        Optional<IdentityProvider> provider) {
     /**
      * Files in PEM.
      *

@@ -28,8 +28,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bearer tokens that stand for a password login. A session lives in the memory of the node that
- * issued it and holds no password; other nodes verify it there. Thread-safe; may block.
+ * Bearer tokens that stand for a password login or a single sign-on. A session lives in the memory
+ * of the node that issued it and holds no password; other nodes verify it there. Thread-safe; may
+ * block.
  */
 public final class LoginSessions {
     static final Duration LIFETIME = Duration.ofHours(12);
@@ -41,7 +42,7 @@ public final class LoginSessions {
     private static final Pattern BEARER =
             Pattern.compile("(?i:bearer) +(login\\.((?:[0-9a-f]{2}){1,255})\\.[0-9a-f]{64})");
 
-    private record Session(Caller caller, Instant expires) {}
+    private record Session(Caller caller, List<String> names, Instant expires) {}
 
     private final NodeFanOut nodes;
     private final InstantSource clock;
@@ -52,8 +53,12 @@ public final class LoginSessions {
         this.clock = clock;
     }
 
+    LogInResponse open(Caller caller) {
+        return open(caller, List.of(caller.name()), LIFETIME);
+    }
+
     /** Past a bound, the oldest session ends. */
-    synchronized LogInResponse open(Caller caller) {
+    synchronized LogInResponse open(Caller caller, List<String> names, Duration lifetime) {
         List<Session> own =
                 sessions.values().stream()
                         .filter(s -> s.caller.name().equals(caller.name()))
@@ -67,8 +72,8 @@ public final class LoginSessions {
         new SecureRandom().nextBytes(secret);
         String issuer = HexFormat.of().formatHex(nodes.self().getBytes(UTF_8));
         String token = "login." + issuer + "." + HexFormat.of().formatHex(secret);
-        Instant expires = clock.instant().plus(LIFETIME);
-        sessions.put(digest(token), new Session(caller, expires));
+        Instant expires = clock.instant().plus(lifetime);
+        sessions.put(digest(token), new Session(caller, names, expires));
         return LogInResponse.newBuilder()
                 .setToken(token)
                 .setExpires(Timestamp.newBuilder().setSeconds(expires.getEpochSecond()))
@@ -77,7 +82,8 @@ public final class LoginSessions {
 
     /** Ends these users' sessions, so that reinstating a user does not revive them. */
     public synchronized void endAll(RevokedUsers revoked) {
-        sessions.values().removeIf(session -> revoked.coversCaller(session.caller.name()));
+        sessions.values()
+                .removeIf(session -> session.names.stream().anyMatch(revoked::coversCaller));
     }
 
     static boolean isSession(String authorization) {

@@ -26,7 +26,8 @@ record Library(String artifact, String resource, Pattern keys) {
                     new Library(
                             "com.nimbusds:nimbus-jose-jwt",
                             "/com/nimbusds/jwt/SignedJWT.class",
-                            Pattern.compile("auth\\.(jwt\\.keys|jwt\\.secretFile|http\\.url)")));
+                            Pattern.compile(
+                                    "auth\\.(jwt\\.(keys|secretFile|issuer|introspection\\.clientId)|http\\.url)")));
 
     /** What has to be added for the key; empty if nothing has. */
     static Optional<String> problem(String key) {

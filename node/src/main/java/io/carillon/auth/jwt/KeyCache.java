@@ -1,7 +1,10 @@
 package io.carillon.auth.jwt;
 
 import io.carillon.auth.AuthException;
+import io.carillon.auth.ProviderStatus;
 import io.carillon.loop.AnyThread;
+import java.security.Key;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -10,21 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keys of one source. They are read again when somebody needs them and they are old, or one is
- * missing: there is no timer, and whoever asks meanwhile waits for the same answer. If the source
- * fails, the old keys serve for a day; then none do, as one of them may have been withdrawn.
+ * The keys of one source, refreshed in the background and when a token names an unknown key. If the
+ * source fails, the previous keys are used for a day; then none are, since one may have been
+ * withdrawn.
  */
 @AnyThread
 final class KeyCache {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
     private static final long KEPT_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
 
-    /**
-     * Between two looks for missing keys, and two tries after a failure: anybody can cause them.
-     */
+    /** Between retries, and between reads for unknown keys, which any client can cause. */
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The source of keys; fails with a cause for the log. */
+    /** The source of keys. Does not block; fails with a cause for the log. */
     @FunctionalInterface
     interface Source {
         CompletableFuture<TrustedKeys> read();
@@ -34,13 +35,16 @@ final class KeyCache {
     private final Source source;
     private final long refreshNanos;
     private final LongSupplier nanoTime;
-    private TrustedKeys keys;
+    private final Runnable onWithdrawal;
+    private volatile TrustedKeys keys;
     private long readAt;
+    private long refreshAt;
     private long quietUntil;
+    private @Nullable String failure;
     private @Nullable CompletableFuture<TrustedKeys> reading;
 
     /**
-     * Keys that are read when they are first needed, or old.
+     * Creates the cache without reading the source.
      *
      * @param name of the source, for the log
      * @param first if they were read already, else {@link TrustedKeys#NONE}
@@ -50,79 +54,117 @@ final class KeyCache {
             Source source,
             TrustedKeys first,
             long refreshNanos,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            Runnable onWithdrawal) {
         this.name = name;
         this.source = source;
         this.refreshNanos = refreshNanos;
         this.nanoTime = nanoTime;
+        this.onWithdrawal = onWithdrawal;
         this.keys = first;
-        long now = nanoTime.getAsLong();
-        this.readAt = first.entries().isEmpty() ? now - KEPT_NANOS_MAX : now;
-        this.quietUntil = now;
+        this.readAt = nanoTime.getAsLong();
+        this.refreshAt = first.entries().isEmpty() ? readAt : readAt + refreshNanos;
+        this.quietUntil = readAt;
     }
 
-    /** The keys in force; never fails, but there may be none. */
-    CompletableFuture<TrustedKeys> current() {
+    /** The usable keys, possibly none. Never waits for the source. */
+    synchronized TrustedKeys current() {
+        return failure != null && nanoTime.getAsLong() - readAt >= KEPT_NANOS_MAX
+                ? TrustedKeys.NONE
+                : keys;
+    }
+
+    /** An outage withdraws nothing. */
+    boolean isWithdrawn(Key key) {
+        return !keys.contains(key);
+    }
+
+    synchronized ProviderStatus status() {
+        return new ProviderStatus(failure, Duration.ofNanos(nanoTime.getAsLong() - readAt));
+    }
+
+    /** Starts a refresh if one is due. */
+    void tick() {
         synchronized (this) {
-            if (nanoTime.getAsLong() - readAt < refreshNanos) {
-                return CompletableFuture.completedFuture(keys);
+            if (nanoTime.getAsLong() - refreshAt < 0) {
+                return;
             }
         }
-        return read(false);
+        var _ = reload();
     }
 
-    /** The same after a look at the source, as a key is missing; unless there was one just now. */
+    /** Reads the source for an unknown key, unless that was just done. Never fails. */
     CompletableFuture<TrustedKeys> renewed() {
         return read(true);
     }
 
     /** Reads the source now, however recent the last attempt was. */
     CompletableFuture<TrustedKeys> reload() {
-        synchronized (this) {
-            quietUntil = nanoTime.getAsLong();
-        }
         return read(false);
     }
 
-    private CompletableFuture<TrustedKeys> read(boolean missing) {
+    private CompletableFuture<TrustedKeys> read(boolean rateLimited) {
         CompletableFuture<TrustedKeys> answer = new CompletableFuture<>();
         synchronized (this) {
             if (reading != null) {
                 return reading;
             }
-            long now = nanoTime.getAsLong();
-            if (now - quietUntil < 0) {
-                return CompletableFuture.completedFuture(keys);
-            }
-            if (missing) {
+            if (rateLimited) {
+                long now = nanoTime.getAsLong();
+                if (now - quietUntil < 0) {
+                    return CompletableFuture.completedFuture(current());
+                }
                 quietUntil = now + PAUSE_NANOS;
             }
             reading = answer;
         }
-        source.read().whenComplete((fresh, failure) -> answer.complete(taken(fresh, failure)));
+        var _ =
+                source.read()
+                        .whenComplete(
+                                (fresh, error) -> {
+                                    if (error != null) {
+                                        failed(AuthException.describe(error));
+                                    } else if (replace(fresh)) {
+                                        onWithdrawal.run();
+                                    }
+                                    answer.complete(current());
+                                });
         return answer;
     }
 
-    private synchronized TrustedKeys taken(
-            @Nullable TrustedKeys fresh, @Nullable Throwable failure) {
+    /** Returns true if a key was withdrawn. */
+    private synchronized boolean replace(TrustedKeys fresh) {
+        boolean withdrawn = keys.entries().stream().anyMatch(old -> !fresh.contains(old.key()));
+        keys = fresh;
+        if (fresh.entries().isEmpty()) {
+            failed("the key set is empty");
+            return withdrawn;
+        }
+        if (failure != null || withdrawn) {
+            LOG.info(
+                    "loaded {} JWT keys from {}{}",
+                    fresh.entries().size(),
+                    name,
+                    withdrawn ? "; a previous key was withdrawn" : "");
+        }
         reading = null;
-        long now = nanoTime.getAsLong();
-        if (fresh != null) {
-            keys = fresh;
-            readAt = now;
-            return fresh;
-        }
-        quietUntil = now + PAUSE_NANOS;
-        if (now - readAt >= KEPT_NANOS_MAX) {
-            keys = TrustedKeys.NONE;
-        }
+        failure = null;
+        readAt = nanoTime.getAsLong();
+        refreshAt = readAt + refreshNanos;
+        return withdrawn;
+    }
+
+    private synchronized void failed(String cause) {
+        reading = null;
+        failure = "cannot load JWT keys from " + name + ": " + cause;
+        quietUntil = nanoTime.getAsLong() + PAUSE_NANOS;
+        refreshAt = quietUntil;
         LOG.error(
                 "cannot load JWT keys from {}, {}: {}",
                 name,
-                keys.entries().isEmpty()
+                current().entries().isEmpty()
                         ? "so token authentication is unavailable"
                         : "keeping the previous keys for up to a day",
-                failure == null ? "nothing" : AuthException.describe(failure));
-        return keys;
+                cause);
     }
 }

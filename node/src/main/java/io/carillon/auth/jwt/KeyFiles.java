@@ -13,6 +13,10 @@ public final class KeyFiles {
         if (config.secret().isPresent()) {
             KeyReader.secret(config.secret().get(), TokenKeys.secretBytesMin(config));
         }
+        if (config.introspection().isPresent()) {
+            ClientSecret.read(config.introspection().get().clientSecretFile());
+            new RemoteService(config.introspection().get().service()).close();
+        }
         switch (config.keys().orElse(null)) {
             case null -> {}
             case JwtConfig.PublicKeys.File(Path file) -> KeyReader.publicKeys(file);

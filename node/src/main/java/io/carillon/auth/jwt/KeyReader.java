@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ final class KeyReader {
                     source + " contains no supported key: " + failure.getMessage(), failure);
         }
         return TrustedKeys.of(keys, source);
+    }
+
+    /** The same for a provider, which withdraws all keys by publishing an empty set. */
+    static TrustedKeys published(String json, String source) throws AuthException {
+        return members(json, source).isEmpty() ? TrustedKeys.NONE : keySet(json, source);
     }
 
     /** A certificate of an earlier key may have stayed with it: the key is good without it. */
@@ -147,8 +153,10 @@ final class KeyReader {
                 case RSAPublicKey rsa -> new RSAKey.Builder(rsa).build();
                 case ECPublicKey ec ->
                         new ECKey.Builder(Curve.forECParameterSpec(ec.getParams()), ec).build();
+                case EdECPublicKey edwards -> EdDsa.jwk(edwards);
                 default ->
-                        throw new AuthException(source + " holds a key that is neither RSA nor EC");
+                        throw new AuthException(
+                                source + " holds a key that is not RSA, EC or EdDSA");
             };
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new AuthException(source + " contains a corrupt key: " + e.getMessage(), e);

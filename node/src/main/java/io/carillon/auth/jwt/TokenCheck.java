@@ -1,13 +1,6 @@
 package io.carillon.auth.jwt;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jwt.JWT;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.JWTParser;
-import com.nimbusds.jwt.SignedJWT;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
@@ -19,18 +12,14 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.watch.Reloadable;
 import java.nio.charset.StandardCharsets;
-import java.security.Key;
-import java.text.ParseException;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Clients whose password is a token (JWT). What is no token at all is for other checks. */
 @AnyThread
@@ -44,10 +33,11 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
     /** Whom a token names is known only once it is verified; no user's name holds U+0000. */
     private static final String NOBODY = "\0";
 
-    private final Set<JWSAlgorithm> algorithms;
     private final TokenRules rules;
-    private final TokenKeys keys;
-    private final DefaultJWSVerifierFactory verifiers = new DefaultJWSVerifierFactory();
+    private final TokenVerifier verifier;
+
+    /** Introspections for addresses with many invalid tokens, which must not crowd out others. */
+    private final Semaphore throttledIntrospections = new Semaphore(4);
 
     /** Verifying takes a tenth of a millisecond, or several: event loops have other clients. */
     private final ThreadPoolExecutor workers;
@@ -66,15 +56,19 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
      * @param failures by which it is known from where wrong tokens come
      * @throws AuthException if one of them is no good
      */
-    public TokenCheck(JwtConfig config, InstantSource clock, FailedAttempts failures)
+    public TokenCheck(
+            JwtConfig config,
+            InstantSource clock,
+            FailedAttempts failures,
+            Runnable onKeyWithdrawal)
             throws AuthException {
         this.failures = failures;
-        this.algorithms =
-                config.algorithms().stream()
-                        .map(JWSAlgorithm::parse)
-                        .collect(Collectors.toUnmodifiableSet());
-        this.rules = new TokenRules(config, clock);
-        this.keys = TokenKeys.open(config);
+        this.rules = new TokenRules(config);
+        this.verifier =
+                new TokenVerifier(
+                        config,
+                        clock,
+                        config.disconnectOnKeyWithdrawal() ? onKeyWithdrawal : () -> {});
         this.workers = threads(Runtime.getRuntime().availableProcessors(), WAITING_MAX, "token-");
         this.throttledWorker = threads(1, THROTTLED_MAX, "token-throttled-");
     }
@@ -150,70 +144,67 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
     }
 
     private void read(byte[] password, Login login, Consumer<Optional<AuthResult.Final>> answer) {
-        JWT token;
-        try {
-            token = JWTParser.parse(new String(password, StandardCharsets.US_ASCII));
-        } catch (ParseException | RuntimeException e) {
+        Optional<JWT> token = verifier.parse(new String(password, StandardCharsets.US_ASCII));
+        if (token.isEmpty()) {
             answer.accept(Optional.empty());
             return;
         }
-        if (!(token instanceof SignedJWT signed)
-                || !algorithms.contains(signed.getHeader().getAlgorithm())) {
-            // Source: RFC 8725, 3.1.
-            String algorithm = String.valueOf(token.getHeader().getAlgorithm());
-            answer.accept(
-                    Optional.of(
-                            TokenRules.refused(
-                                    "its token has algorithm "
-                                            + algorithm
-                                            + ", which auth.jwt.algorithms does not allow")));
-            return;
-        }
-        keys.of(signed.getHeader())
-                .thenApply(trusted -> judge(signed, trusted, login))
-                .exceptionally(
-                        failure ->
-                                TokenRules.refused(
-                                        "its token cannot be verified: "
-                                                + AuthException.describe(failure)))
-                .thenAccept(verdict -> answer.accept(Optional.of(verdict)));
+        var _ =
+                verifier.verify(token.get())
+                        .thenAccept(
+                                verdict -> answer.accept(Optional.of(rules.judge(verdict, login))));
     }
 
-    private AuthResult.Final judge(SignedJWT token, TrustedKeys trusted, Login login) {
-        JWSHeader header = token.getHeader();
-        if (trusted.entries().isEmpty()) {
-            // Not its credentials' fault: it may come back with them.
-            return new AuthResult.Refused(
-                    ReasonCode.SERVER_UNAVAILABLE, "there are no keys to verify its token");
+    /** The check of opaque tokens, if configured. It treats every password as one. */
+    public Optional<CredentialCheck> opaque() {
+        return verifier.introspects() ? Optional.of(new Opaque()) : Optional.empty();
+    }
+
+    private final class Opaque implements CredentialCheck {
+        @Override
+        public String name() {
+            return "auth.jwt.introspection";
         }
-        List<Key> keys = trusted.matching(header);
-        if (keys.isEmpty()) {
-            return TokenRules.refused("its token is signed by an unknown key " + header.getKeyID());
-        }
-        try {
-            for (Key each : keys) {
-                if (token.verify(verifiers.createJWSVerifier(header, each))) {
-                    JWTClaimsSet claims = token.getJWTClaimsSet();
-                    return claims == null
-                            ? TokenRules.refused("its token holds no claims")
-                            : rules.judge(claims, login);
-                }
+
+        @Override
+        public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
+            byte[] password = login.password();
+            if (password == null || password.length == 0) {
+                answer.accept(Optional.empty());
+                return;
             }
-            return TokenRules.refused("the signature of its token is wrong");
-        } catch (JOSEException | ParseException e) {
-            return TokenRules.refused("its token cannot be verified: " + e.getMessage());
+            int permits = failures.hasManyFailures(login.address()) ? 1 : 0;
+            if (!throttledIntrospections.tryAcquire(permits)) {
+                answer.accept(
+                        Optional.of(failures.heldOff("too many invalid tokens from its address")));
+                return;
+            }
+            var _ =
+                    verifier.introspect(new String(password, StandardCharsets.US_ASCII))
+                            .thenAccept(
+                                    verdict -> {
+                                        throttledIntrospections.release(permits);
+                                        answered(
+                                                Optional.of(rules.judge(verdict, login)),
+                                                login,
+                                                answer);
+                                    });
         }
+    }
+
+    public TokenVerifier verifier() {
+        return verifier;
     }
 
     @Override
     public void reload() {
-        keys.reload();
+        verifier.reload();
     }
 
     @Override
     public void close() {
         workers.shutdownNow();
         throttledWorker.shutdownNow();
-        keys.close();
+        verifier.close();
     }
 }

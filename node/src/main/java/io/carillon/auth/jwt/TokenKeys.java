@@ -3,16 +3,22 @@ package io.carillon.auth.jwt;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.config.auth.JwtConfig.PublicKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.watch.Reloadable;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,34 +36,45 @@ final class TokenKeys implements Reloadable, AutoCloseable {
 
     private final @Nullable KeyCache publicKeys;
     private final @Nullable KeyCache secret;
+    private final List<KeyCache> all;
     private final @Nullable RemoteService service;
+    private final @Nullable Discovery discovery;
 
-    private TokenKeys(
-            @Nullable KeyCache publicKeys,
-            @Nullable KeyCache secret,
-            @Nullable RemoteService service) {
-        this.publicKeys = publicKeys;
-        this.secret = secret;
-        this.service = service;
-    }
-
-    /** Reads files, and blocks on them; what has a URL is read soon. */
-    static TokenKeys open(JwtConfig config) throws AuthException {
-        KeyCache secret =
+    /** Blocks on files; a URL is fetched in the background. */
+    TokenKeys(JwtConfig config, Runnable onWithdrawal) throws AuthException {
+        secret =
                 config.secret().isPresent()
                         ? ofFile(
                                 config.secret().get(),
-                                file -> KeyReader.secret(file, secretBytesMin(config)))
+                                file -> KeyReader.secret(file, secretBytesMin(config)),
+                                onWithdrawal)
                         : null;
-        return switch (config.keys().orElse(null)) {
-            case null -> new TokenKeys(null, secret, null);
-            case PublicKeys.File(Path file) ->
-                    new TokenKeys(ofFile(file, KeyReader::publicKeys), secret, null);
-            case PublicKeys.Url url -> {
-                RemoteService service = new RemoteService(url.service());
-                yield new TokenKeys(ofUrl(service, url.refreshMillis()), secret, service);
-            }
-        };
+        PublicKeys source = config.keys().orElse(null);
+        if (source instanceof PublicKeys.Url url) {
+            service = new RemoteService(url.service());
+            discovery = url.discovered() ? new Discovery(service, url.service().url()) : null;
+            publicKeys =
+                    new KeyCache(
+                            service.toString(),
+                            remote(service, discovery),
+                            TrustedKeys.NONE,
+                            TimeUnit.MILLISECONDS.toNanos(url.refreshMillis()),
+                            System::nanoTime,
+                            onWithdrawal);
+        } else {
+            service = null;
+            discovery = null;
+            publicKeys =
+                    source instanceof PublicKeys.File(Path file)
+                            ? ofFile(file, KeyReader::publicKeys, onWithdrawal)
+                            : null;
+        }
+        all =
+                Stream.concat(
+                                Optional.ofNullable(publicKeys).stream(),
+                                Optional.ofNullable(secret).stream())
+                        .toList();
+        all.forEach(KeyCache::tick);
     }
 
     /** As many as the longest hash in use has. Source: RFC 7518, 3.2. */
@@ -74,35 +91,30 @@ final class TokenKeys implements Reloadable, AutoCloseable {
         TrustedKeys of(T source) throws AuthException;
     }
 
-    private static KeyCache ofFile(Path file, Reading<Path> reading) throws AuthException {
+    private static KeyCache ofFile(Path file, Reading<Path> reading, Runnable onWithdrawal)
+            throws AuthException {
         return new KeyCache(
                 file.toString(),
                 () -> CompletableFuture.supplyAsync(() -> read(reading, file), BLOCKING),
                 reading.of(file),
                 FILE_REFRESH_NANOS,
-                System::nanoTime);
+                System::nanoTime,
+                onWithdrawal);
     }
 
-    private static KeyCache ofUrl(RemoteService service, long refreshMillis) {
-        String name = service.toString();
-        KeyCache cache =
-                new KeyCache(
-                        name,
-                        () ->
-                                service.get(KEY_SETS)
-                                        .thenApply(
-                                                json ->
-                                                        read(
-                                                                text ->
-                                                                        KeyReader.keySet(
-                                                                                text, name),
-                                                                json)),
-                        TrustedKeys.NONE,
-                        TimeUnit.MILLISECONDS.toNanos(refreshMillis),
-                        System::nanoTime);
-        // Now, so that the log tells at start if there is something wrong.
-        var _ = cache.current();
-        return cache;
+    private static KeyCache.Source remote(RemoteService service, @Nullable Discovery discovery) {
+        Reading<String> parser = json -> KeyReader.published(json, service.toString());
+        return () -> fetch(service, discovery).thenApply(json -> read(parser, json));
+    }
+
+    private static CompletableFuture<String> fetch(
+            RemoteService service, @Nullable Discovery discovery) {
+        return discovery == null
+                ? service.get(KEY_SETS)
+                : discovery
+                        .refresh()
+                        .thenCompose(_ -> discovery.endpoint("jwks_uri"))
+                        .thenCompose(url -> service.get(url, KEY_SETS));
     }
 
     private static <T> TrustedKeys read(Reading<T> reading, T source) {
@@ -113,32 +125,30 @@ final class TokenKeys implements Reloadable, AutoCloseable {
         }
     }
 
-    /**
-     * The keys among which a token's must be: looked for anew if it is not there. Empty if their
-     * source failed.
-     */
-    CompletableFuture<TrustedKeys> of(JWSHeader header) {
-        KeyCache cache =
-                JWSAlgorithm.Family.HMAC_SHA.contains(header.getAlgorithm()) ? secret : publicKeys;
-        if (cache == null) {
-            return CompletableFuture.completedFuture(TrustedKeys.NONE);
-        }
-        return cache.current()
-                .thenCompose(
-                        keys ->
-                                keys.matching(header).isEmpty()
-                                        ? cache.renewed()
-                                        : CompletableFuture.completedFuture(keys));
+    /** Where a token's key must be; the configuration has a source for each allowed algorithm. */
+    KeyCache of(JWSHeader header) {
+        return Objects.requireNonNull(
+                JWSAlgorithm.Family.HMAC_SHA.contains(header.getAlgorithm()) ? secret : publicKeys);
+    }
+
+    Optional<Discovery> discovery() {
+        return Optional.ofNullable(discovery);
+    }
+
+    /** That of a failing source, if there is one. */
+    Optional<ProviderStatus> status() {
+        return all.stream()
+                .map(KeyCache::status)
+                .min(Comparator.comparing(each -> each.failure() == null));
+    }
+
+    void tick() {
+        all.forEach(KeyCache::tick);
     }
 
     @Override
     public void reload() {
-        if (secret != null) {
-            secret.reload().join();
-        }
-        if (publicKeys != null) {
-            publicKeys.reload().join();
-        }
+        all.forEach(cache -> cache.reload().join());
     }
 
     @Override

@@ -1,58 +1,59 @@
 package io.carillon.auth.jwt;
 
-import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.proc.BadJWTException;
-import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
+import io.carillon.auth.Proof;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the claims of a token, and reads its client's identity from them. Source: RFC 7519, 4.1.
- */
+/** Derives a client's identity and permissions from its verified token. */
 @AnyThread
 final class TokenRules {
     private final JwtConfig config;
-    private final DefaultJWTClaimsVerifier<SecurityContext> standard;
 
-    TokenRules(JwtConfig config, InstantSource clock) {
-        this.config = config;
-        JWTClaimsSet.Builder exactly = new JWTClaimsSet.Builder();
-        config.issuer().ifPresent(exactly::issuer);
-        this.standard =
-                new DefaultJWTClaimsVerifier<>(
-                        config.audiences().isEmpty() ? null : Set.copyOf(config.audiences()),
-                        exactly.build(),
-                        // One without an end could never be withdrawn.
-                        Set.of("exp"),
-                        Set.of()) {
-                    @Override
-                    protected Date currentTime() {
-                        return Date.from(clock.instant());
-                    }
-                };
-        standard.setMaxClockSkew((int) config.clockSkewSeconds());
+    private record TokenProof(Proof signature, boolean forClientId) implements Proof {
+        @Override
+        public @Nullable String whyWithdrawn() {
+            return signature.whyWithdrawn();
+        }
+
+        @Override
+        public boolean isForClientId() {
+            return forClientId;
+        }
     }
 
-    /** Who a client is, by a token whose signature is good. */
-    AuthResult.Final judge(JWTClaimsSet token, Login login) {
+    TokenRules(JwtConfig config) {
+        this.config = config;
+    }
+
+    AuthResult.Final judge(Verdict verdict, Login login) {
+        return switch (verdict) {
+            case Verdict.Valid(JWTClaimsSet claims, Proof signature) ->
+                    identify(
+                            claims,
+                            config.disconnectOnKeyWithdrawal() ? signature : Proof.LASTING,
+                            login);
+            case Verdict.Invalid(String cause) -> refused(cause);
+            case Verdict.Unavailable(String cause) ->
+                    new AuthResult.Refused(ReasonCode.SERVER_UNAVAILABLE, cause);
+        };
+    }
+
+    private AuthResult.Final identify(JWTClaimsSet token, Proof signature, Login login) {
         try {
-            standard.verify(token, null);
             Claims claims = new Claims(token.getClaims());
             JwtConfig.Claims names = config.claims();
             if (names.clientId().isPresent()) {
@@ -67,12 +68,9 @@ final class TokenRules {
             if (user == null) {
                 return refused("its token has no claim " + names.userName());
             }
-            Grant grant = grant(token, claims);
-            return new AuthResult.Accepted(
-                    names.clientId().isPresent()
-                            ? Identity.forClientId(user, login, grant)
-                            : Identity.of(user, login, grant));
-        } catch (BadJWTException | AuthException e) {
+            Proof proof = new TokenProof(signature, names.clientId().isPresent());
+            return new AuthResult.Accepted(Identity.of(user, login, grant(token, claims), proof));
+        } catch (AuthException | RuntimeException e) {
             return refused("its token is not accepted: " + e.getMessage());
         }
     }

@@ -4,11 +4,13 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.KeyConverter;
+import com.nimbusds.jose.jwk.OctetKeyPair;
 import io.carillon.auth.AuthException;
 import io.carillon.loop.AnyThread;
 import java.security.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Keys that verify tokens, ready for use. */
 @AnyThread
@@ -31,14 +33,25 @@ record TrustedKeys(List<Entry> entries) {
         List<Entry> entries = new ArrayList<>();
         for (JWK each : keys) {
             // Of a key pair the private half comes last.
-            KeyConverter.toJavaKeys(List.of(each)).stream()
-                    .findFirst()
-                    .ifPresent(key -> entries.add(new Entry(each, key)));
+            Optional<Key> usable =
+                    each instanceof OctetKeyPair pair
+                            ? EdDsa.publicKey(pair)
+                            : KeyConverter.toJavaKeys(List.of(each)).stream().findFirst();
+            usable.ifPresent(key -> entries.add(new Entry(each, key)));
         }
         if (entries.isEmpty()) {
             throw new AuthException(source + " holds no key that can verify tokens");
         }
         return new TrustedKeys(entries);
+    }
+
+    boolean contains(Key key) {
+        for (Entry each : entries) {
+            if (each.key.equals(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The keys that a token may be signed with: that of its key id, or those that have none. */

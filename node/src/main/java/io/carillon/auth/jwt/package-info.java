@@ -1,7 +1,7 @@
 /**
- * Clients that show a token (JWT) as their password. {@link io.carillon.auth.jwt.TokenCheck} does
- * it; {@code TokenKeys} has the keys of who makes tokens, {@code KeyCache} keeps them, {@code
- * TokenRules} says what a token has to claim. The only user of the JOSE library's tokens and keys.
+ * OAuth tokens. {@code TokenVerifier} verifies them with {@code TokenKeys} or {@code
+ * Introspection}. {@code TokenCheck} accepts them as an MQTT password, and {@code TokenMethod} in
+ * AUTH packets.
  *
  * <p>A secret is for HMAC and a public key is not, whatever a token's header says: they are kept in
  * two caches, and the algorithm decides which is looked at.

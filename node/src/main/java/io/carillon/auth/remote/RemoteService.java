@@ -6,6 +6,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.pem.CaFile;
 import io.carillon.pem.PemException;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -55,7 +56,12 @@ public final class RemoteService implements AutoCloseable {
      * @param types the media types that are understood
      */
     public CompletableFuture<String> get(String types) {
-        return send(request(types).GET().build());
+        return get(config.url(), types);
+    }
+
+    /** Reads another endpoint of the same service. */
+    public CompletableFuture<String> get(URI url, String types) {
+        return send(HttpRequest.newBuilder(url).header("Accept", types).build());
     }
 
     /**
@@ -64,18 +70,23 @@ public final class RemoteService implements AutoCloseable {
      * @param headers names and values in turn
      */
     public CompletableFuture<String> post(String json, String... headers) {
-        HttpRequest.Builder request = request(JSON).header("Content-Type", JSON);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(config.url())
+                        .header("Accept", JSON)
+                        .header("Content-Type", JSON);
         if (headers.length > 0) {
             request.headers(headers);
         }
         return send(request.POST(BodyPublishers.ofString(json)).build());
     }
 
-    private HttpRequest.Builder request(String types) {
-        return HttpRequest.newBuilder(config.url()).header("Accept", types);
+    /** The response's body. Fails unless the status is 200. */
+    public CompletableFuture<String> send(HttpRequest request) {
+        return exchange(request).thenApply(RemoteService::body);
     }
 
-    private CompletableFuture<String> send(HttpRequest request) {
+    /** The response, whatever its status. */
+    public CompletableFuture<HttpResponse<String>> exchange(HttpRequest request) {
         CompletableFuture<HttpResponse<String>> exchange =
                 client.sendAsync(
                         request,
@@ -89,14 +100,13 @@ public final class RemoteService implements AutoCloseable {
                             if (failure != null) {
                                 exchange.cancel(true);
                             }
-                        })
-                .thenApply(this::body);
+                        });
     }
 
-    private String body(HttpResponse<String> answer) {
+    private static String body(HttpResponse<String> answer) {
         if (answer.statusCode() != OK) {
             throw new CompletionException(
-                    new IOException(config.url() + " answered with " + answer.statusCode()));
+                    new IOException(answer.uri() + " answered with " + answer.statusCode()));
         }
         return answer.body();
     }

@@ -6,6 +6,8 @@ import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
+import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallLimiter;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.loop.AnyThread;
@@ -35,7 +37,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     private final RemoteService service;
     private volatile String[] header;
     private final CallLimiter turns;
-    private final AnswerCache answers;
+    private final AnswerCache<Answer> answers;
 
     /**
      * Reads the files that are named, and blocks on that; asks nothing yet.
@@ -57,7 +59,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                         TimeUnit.MILLISECONDS.toNanos(config.service().timeoutMillis()),
                         System::nanoTime);
         this.answers =
-                new AnswerCache(
+                new AnswerCache<>(
                         TimeUnit.MILLISECONDS.toNanos(config.cacheMillis()),
                         config.cacheEntriesMax(),
                         System::nanoTime);

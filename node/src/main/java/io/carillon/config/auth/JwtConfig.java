@@ -7,9 +7,10 @@ import java.util.Optional;
 /**
  * Clients that show a token (JWT) as their password. Source: RFC 7519, RFC 8725.
  *
- * @param keys the public keys of who makes tokens; there is at least this or a secret
+ * @param keys the public keys of who makes tokens; there is at least this, a secret or
+ *     introspection
  * @param secret file of what is shared with who makes tokens, for HMAC only
- * @param algorithms of signatures that are accepted, such as ES256; never empty
+ * @param algorithms of signatures that are accepted, such as ES256
  * @param issuer whose tokens are accepted; empty for whoever has a key
  * @param audiences one of which a token has to be for; empty for any
  * @param clockSkewSeconds by which the clocks of issuer and broker may differ
@@ -21,7 +22,9 @@ public record JwtConfig(
         Optional<String> issuer,
         List<String> audiences,
         long clockSkewSeconds,
-        Claims claims) {
+        Claims claims,
+        boolean disconnectOnKeyWithdrawal,
+        Optional<IntrospectionConfig> introspection) {
 
     /** What is allowed and probably not meant. */
     public List<String> warnings() {
@@ -40,8 +43,10 @@ public record JwtConfig(
          * A JSON Web Key Set that a service has.
          *
          * @param refreshMillis after which it is fetched again
+         * @param discovered the URL is the issuer's, whose discovery document names the key set
          */
-        record Url(RemoteConfig service, long refreshMillis) implements PublicKeys {}
+        record Url(RemoteConfig service, long refreshMillis, boolean discovered)
+                implements PublicKeys {}
     }
 
     /**

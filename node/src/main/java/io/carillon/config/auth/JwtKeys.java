@@ -22,7 +22,11 @@ import java.util.stream.Stream;
 public final class JwtKeys {
     private static final String PREFIX = "auth.jwt.";
     private static final long FETCH_TIMEOUT_MILLIS = 5_000;
-    private static final ValueType<String> CLAIM =
+    static final List<String> PUBLIC_KEY_ALGORITHMS =
+            List.of(
+                    "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA Ed25519 Ed448"
+                            .split(" "));
+    static final ValueType<String> CLAIM =
             Types.text(Pattern.compile("[^\\s,]{1,200}"), "the name of a claim");
 
     private static final ValueType<String> PLACE =
@@ -47,6 +51,30 @@ public final class JwtKeys {
                 }
             };
 
+    private static final ValueType<String> ALGORITHM =
+            new ValueType<>() {
+                private final List<String> edwards = List.of("EdDSA", "Ed25519", "Ed448");
+                private final ValueType<String> others =
+                        Types.text(
+                                Pattern.compile("(ES|HS|PS|RS)(256|384|512)"),
+                                "a signature algorithm: ES, RS, PS or HS with 256, 384 or 512, or EdDSA");
+
+                @Override
+                public String parse(String text) throws InvalidValue {
+                    return edwards.contains(text) ? text : others.parse(text);
+                }
+
+                @Override
+                public String format(String value) {
+                    return value;
+                }
+
+                @Override
+                public List<String> takes() {
+                    return Stream.concat(others.takes().stream(), edwards.stream()).toList();
+                }
+            };
+
     public static final KeyGroup KEYS = new KeyGroup();
 
     public static final Key<String> PUBLIC_KEYS =
@@ -61,7 +89,7 @@ public final class JwtKeys {
                     PREFIX + "keysCa",
                     Types.PATH,
                     "issuer-ca.pem",
-                    "CA certificates (PEM) for the JWKS URL; defaults to the Java trust store");
+                    "CA certificates (PEM) for the identity provider; defaults to the Java trust store");
 
     static final Key<Long> KEYS_REFRESH =
             KEYS.of(
@@ -69,6 +97,13 @@ public final class JwtKeys {
                     Units.millis("10s", "1d"),
                     "10m",
                     "JWKS refresh interval; an unknown key triggers an immediate refresh");
+
+    static final Key<Boolean> DISCONNECT_ON_KEY_WITHDRAWAL =
+            KEYS.of(
+                    PREFIX + "disconnectOnKeyWithdrawal",
+                    Types.BOOLEAN,
+                    "false",
+                    "Disconnect clients whose token was signed by a key that the issuer no longer publishes");
 
     public static final Key<Path> SECRET_FILE =
             KEYS.optional(
@@ -80,20 +115,16 @@ public final class JwtKeys {
     static final Key<List<String>> ALGORITHMS =
             KEYS.optional(
                     PREFIX + "algorithms",
-                    Types.list(
-                            Types.text(
-                                    Pattern.compile("(ES|HS|PS|RS)(256|384|512)"),
-                                    "a signature algorithm: ES, RS, PS or HS with 256, 384 or"
-                                            + " 512")),
+                    Types.list(ALGORITHM),
                     "ES256, RS256, HS256",
-                    "Accepted signature algorithms");
+                    "Accepted signature algorithms; with discovery, defaults to all but HS");
 
-    static final Key<String> ISSUER =
+    public static final Key<String> ISSUER =
             KEYS.optional(
                     PREFIX + "issuer",
                     Types.text(Pattern.compile("\\S{1,1000}"), "an issuer, without spaces"),
                     "https://login.example.org",
-                    "Required issuer (iss claim)");
+                    "Required issuer (iss claim); without auth.jwt.keys, the URL for OpenID Connect discovery");
 
     public static final Key<List<String>> AUDIENCE =
             KEYS.optional(
@@ -144,18 +175,33 @@ public final class JwtKeys {
 
     private JwtKeys() {}
 
-    /** Empty if no keys are named. */
+    /** Empty if nothing can verify tokens. */
     static Optional<JwtConfig> from(Values values, Problems problems) {
-        if (!values.isGiven(PUBLIC_KEYS.path()) && !values.isGiven(SECRET_FILE.path())) {
+        Optional<URI> issuer = discoveryUrl(values);
+        Optional<IntrospectionConfig> introspection =
+                IntrospectionConfig.from(values, issuer, problems);
+        boolean hasKeys =
+                issuer.isPresent()
+                        || values.isGiven(PUBLIC_KEYS.path())
+                        || values.isGiven(SECRET_FILE.path());
+        if (!hasKeys && introspection.isEmpty()) {
             refuseWithoutKeys(values, problems);
             return Optional.empty();
         }
-        check(values, problems);
+        List<String> algorithms =
+                values.find(ALGORITHMS)
+                        .orElse(issuer.isPresent() ? PUBLIC_KEY_ALGORITHMS : List.of());
+        checkFiles(values, problems);
+        if (hasKeys || !algorithms.isEmpty()) {
+            checkAlgorithms(algorithms, issuer.isPresent(), values, problems);
+        }
         return Optional.of(
                 new JwtConfig(
-                        values.find(PUBLIC_KEYS).map(place -> publicKeys(place, values)),
+                        values.find(PUBLIC_KEYS)
+                                .map(place -> publicKeys(place, values))
+                                .or(() -> issuer.map(url -> keysAt(url, true, values))),
                         values.find(SECRET_FILE),
-                        values.find(ALGORITHMS).orElse(List.of()),
+                        algorithms,
                         values.find(ISSUER),
                         values.find(AUDIENCE).orElse(List.of()),
                         TimeUnit.MILLISECONDS.toSeconds(values.get(CLOCK_SKEW)),
@@ -164,16 +210,40 @@ public final class JwtKeys {
                                 values.find(CLIENT_ID_CLAIM),
                                 values.find(GROUPS_CLAIM),
                                 values.find(PUBLISH_CLAIM),
-                                values.find(SUBSCRIBE_CLAIM))));
+                                values.find(SUBSCRIBE_CLAIM)),
+                        values.get(DISCONNECT_ON_KEY_WITHDRAWAL),
+                        introspection));
     }
 
     private static PublicKeys publicKeys(String place, Values values) {
         return isUrl(place)
-                ? new PublicKeys.Url(
-                        new RemoteConfig(
-                                URI.create(place), values.find(KEYS_CA), FETCH_TIMEOUT_MILLIS),
-                        values.get(KEYS_REFRESH))
+                ? keysAt(URI.create(place), false, values)
                 : new PublicKeys.File(Path.of(place));
+    }
+
+    private static PublicKeys keysAt(URI url, boolean discovered, Values values) {
+        return new PublicKeys.Url(
+                service(url, values.find(KEYS_CA)), values.get(KEYS_REFRESH), discovered);
+    }
+
+    static RemoteConfig service(URI url, Optional<Path> ca) {
+        return new RemoteConfig(url, ca, FETCH_TIMEOUT_MILLIS);
+    }
+
+    /** The issuer, if it is a URL and public keys are needed but not configured. */
+    private static Optional<URI> discoveryUrl(Values values) {
+        boolean needsPublicKeys =
+                values.find(ALGORITHMS)
+                        .map(all -> all.stream().anyMatch(PUBLIC_KEY_ALGORITHMS::contains))
+                        .orElse(!values.isGiven(SECRET_FILE.path()));
+        if (!needsPublicKeys || values.isGiven(PUBLIC_KEYS.path())) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(ServiceUrl.TYPE.parse(values.find(ISSUER).orElse("")));
+        } catch (InvalidValue _) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isUrl(String place) {
@@ -190,26 +260,32 @@ public final class JwtKeys {
                                 + " needs keys that verify tokens: set "
                                 + PUBLIC_KEYS.path()
                                 + " or "
-                                + SECRET_FILE.path());
+                                + SECRET_FILE.path()
+                                + ", or set auth.jwt.issuer to an https:// URL for discovery");
                 return;
             }
         }
     }
 
-    private static void check(Values values, Problems problems) {
+    private static void checkFiles(Values values, Problems problems) {
         Optional<Path> keysFile = values.find(PUBLIC_KEYS).filter(at -> !isUrl(at)).map(Path::of);
         keysFile.ifPresent(file -> values.requireReadable(PUBLIC_KEYS.path(), file, problems));
         for (Key<Path> key : List.of(KEYS_CA, SECRET_FILE)) {
             values.file(key, problems);
         }
-        List<String> algorithms = values.find(ALGORITHMS).orElse(List.of());
+    }
+
+    private static void checkAlgorithms(
+            List<String> algorithms, boolean discovered, Values values, Problems problems) {
         if (algorithms.isEmpty()) {
             problems.add("auth.jwt needs " + ALGORITHMS.path() + ": " + ALGORITHMS.comment());
             return;
         }
         long hmac = algorithms.stream().filter(each -> each.startsWith("HS")).count();
         together(SECRET_FILE, hmac > 0, "HS256", values, problems);
-        together(PUBLIC_KEYS, hmac < algorithms.size(), "ES256", values, problems);
+        if (!discovered) {
+            together(PUBLIC_KEYS, hmac < algorithms.size(), "ES256", values, problems);
+        }
     }
 
     /** A key without its algorithms verifies nothing, and the other way round. */

@@ -20,6 +20,7 @@ public record ListenerAccess(
         Optional<CertificateName> certificateUserName,
         Optional<Boolean> userNameAsClientId,
         boolean trustUserName,
+        boolean ignoreSdkSuffix,
         Optional<Path> aclFile) {
     public static final ListenerAccess INHERITED =
             new ListenerAccess(
@@ -27,6 +28,7 @@ public record ListenerAccess(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    false,
                     false,
                     Optional.empty());
 
@@ -67,6 +69,13 @@ public record ListenerAccess(
                     "false",
                     "Accept the unverified user name of an anonymous client, as Mosquitto does without a password file");
 
+    static final Key<Boolean> IGNORE_SDK_SUFFIX =
+            KEYS.optional(
+                    "listeners.*.auth.ignoreSdkSuffix",
+                    Types.BOOLEAN,
+                    "false",
+                    "Ignore the ?SDK=... that the AWS IoT Device SDKs append to the user name");
+
     static final Key<Path> ACL_FILE =
             KEYS.optional(
                     "listeners.*.acl.file",
@@ -81,6 +90,7 @@ public record ListenerAccess(
                 values.find(CERTIFICATE_USER_NAME, CERTIFICATE_USER_NAME.path(name)),
                 values.find(USER_NAME_AS_CLIENT_ID, USER_NAME_AS_CLIENT_ID.path(name)),
                 values.find(TRUST_USER_NAME, TRUST_USER_NAME.path(name)).orElse(false),
+                values.find(IGNORE_SDK_SUFFIX, IGNORE_SDK_SUFFIX.path(name)).orElse(false),
                 values.file(ACL_FILE, ACL_FILE.path(name), problems));
     }
 

@@ -1,6 +1,7 @@
 package io.carillon.config.node;
 
 import io.carillon.address.Network;
+import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
@@ -28,7 +29,8 @@ public record AdminConfig(
         Map<String, String> users,
         Optional<AdminTlsConfig> tls,
         Optional<AdminHttpConfig> http,
-        List<Network> trustedProxies) {
+        List<Network> trustedProxies,
+        Optional<OidcConfig> oidc) {
     public static final KeyGroup KEYS = new KeyGroup();
 
     static final Key<Boolean> ENABLED =
@@ -91,7 +93,8 @@ public record AdminConfig(
                         AdminTlsConfig.roles(values.find(USERS).orElse(List.of())),
                         AdminTlsConfig.from(values),
                         AdminHttpConfig.from(values, values.get(BIND)),
-                        values.find(TRUSTED_PROXIES).orElse(List.of()));
+                        values.find(TRUSTED_PROXIES).orElse(List.of()),
+                        values.get(ENABLED) ? OidcConfig.from(values, problems) : Optional.empty());
         if (config.enabled) {
             AdminTlsConfig.check(values, problems);
             values.file(TOKENS, problems);
@@ -123,6 +126,7 @@ public record AdminConfig(
         }
         if (tokens.isEmpty()
                 && users.isEmpty()
+                && oidc.isEmpty()
                 && tls.flatMap(AdminTlsConfig::clientCa).isEmpty()) {
             problems.add(
                     values.origin(key.path()),

@@ -96,19 +96,11 @@ public record AdminTlsConfig(
         for (Key<Path> key : List.of(CERTIFICATE, PRIVATE_KEY, CLIENT_CA)) {
             values.file(key, problems);
         }
-        need(CERTIFICATE, PRIVATE_KEY, values, problems);
-        need(PRIVATE_KEY, CERTIFICATE, values, problems);
-        need(PRIVATE_KEY_PASSWORD, PRIVATE_KEY, values, problems);
-        need(CLIENT_CA, CERTIFICATE, values, problems);
-        need(CLIENT_CA, CLIENTS, values, problems);
-        need(CLIENTS, CLIENT_CA, values, problems);
-    }
-
-    private static void need(Key<?> given, Key<?> missing, Values values, Problems problems) {
-        if (values.isGiven(given.path()) && !values.isGiven(missing.path())) {
-            problems.add(
-                    values.origin(given.path()),
-                    given.path() + " needs " + missing.path() + ": " + missing.comment());
-        }
+        values.require(CERTIFICATE, PRIVATE_KEY, problems);
+        values.require(PRIVATE_KEY, CERTIFICATE, problems);
+        values.require(PRIVATE_KEY_PASSWORD, PRIVATE_KEY, problems);
+        values.require(CLIENT_CA, CERTIFICATE, problems);
+        values.require(CLIENT_CA, CLIENTS, problems);
+        values.require(CLIENTS, CLIENT_CA, problems);
     }
 }

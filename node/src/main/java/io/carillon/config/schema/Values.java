@@ -93,4 +93,13 @@ public final class Values {
         }
         return names;
     }
+
+    /** Reports a key that is set without another that it depends on. */
+    public void require(Key<?> given, Key<?> needed, Problems problems) {
+        if (isGiven(given.path()) && !isGiven(needed.path())) {
+            problems.add(
+                    origin(given.path()),
+                    given.path() + " needs " + needed.path() + ": " + needed.comment());
+        }
+    }
 }

@@ -100,12 +100,12 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 && !ContinuedChannel.isMarked(connection.channel())) {
             throw new ProtocolViolation(ReasonCode.SERVER_BUSY, "this node is overloaded");
         }
-        String name = packet.userName();
+        String name = connection.listener().compatibility().userName(packet.userName());
         boolean renamed = connection.listener().compatibility().userNameAsClientId();
         Login login =
                 connection.login(
                         renamed && name != null ? name : agreed.clientId(),
-                        packet.userName(),
+                        name,
                         packet.password());
         connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
         String method = agreed.method();

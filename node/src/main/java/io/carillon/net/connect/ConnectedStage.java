@@ -41,6 +41,7 @@ import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
+import io.carillon.net.loop.Timeouts;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.publish.PublishTarget;
 import io.carillon.net.subscribe.DurableLink;
@@ -73,7 +74,7 @@ public final class ConnectedStage implements Stage {
     private final SessionLink session;
     private final ReceiveQuota quota;
     private final @Nullable KeepAlive keepAlive;
-    private final @Nullable ProofExpiry proofExpiry;
+    private @Nullable ProofExpiry proofExpiry;
     private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
     private @Nullable ReAuthentication reAuthentication;
@@ -82,6 +83,7 @@ public final class ConnectedStage implements Stage {
     private final int receiveMaximum;
     private final long sinceMillis;
     private boolean heard;
+    private boolean willWithdrawn;
     private boolean autoSubscribing;
 
     /** Something came in this turn that loops and shards have to follow. */
@@ -135,9 +137,17 @@ public final class ConnectedStage implements Stage {
                                 connection.gate(),
                                 negotiated.keepAliveSeconds(),
                                 this::silent);
-        this.proofExpiry =
+        watchExpiry();
+    }
+
+    private void watchExpiry() {
+        Timeouts timeouts = connection.deliveryLoop().timeouts();
+        if (proofExpiry != null) {
+            timeouts.clear(proofExpiry);
+        }
+        proofExpiry =
                 ProofExpiry.start(
-                        connection.deliveryLoop().timeouts(),
+                        timeouts,
                         broker.clock().instant(),
                         this::proofExpired,
                         client.identity().grant().expiry(),
@@ -254,10 +264,45 @@ public final class ConnectedStage implements Stage {
     private ReAuthentication reAuthentication() {
         ReAuthentication current = reAuthentication;
         if (current == null) {
-            current = new ReAuthentication(connection, broker, client);
+            current = new ReAuthentication(connection, broker, client, this::renew);
             reAuthentication = current;
         }
         return current;
+    }
+
+    /** Applies the permissions and the expiry of new credentials. */
+    private void renew(Identity identity) {
+        Identity before = client.identity();
+        client.renew(identity);
+        watchExpiry();
+        if (!identity.grant().hasPermissionsOf(before.grant())) {
+            session.permissionsChanged();
+            if (publish != null) {
+                publish.permissionsChanged();
+            }
+            boolean losesWill =
+                    usersWill != null && !usersWill.isAllowed(broker.access(), identity);
+            willWithdrawn |= losesWill;
+            if (losesWill || !identity.grant().groups().equals(before.grant().groups())) {
+                renewAtShard();
+            }
+        }
+        review(); // a revocation may have just checked the previous identity
+    }
+
+    /** The shard publishes the will if this node fails, and applies limits by group. */
+    private void renewAtShard() {
+        if (broker.features().shards().atLevel3() || !broker.sessions().leadersChange()) {
+            broker.sessions()
+                    .execute(
+                            client.id(),
+                            client.attachment(),
+                            new SessionCommand.Renew(client.principal(), willWithdrawn));
+        } else {
+            connection.close(
+                    ReasonCode.MAXIMUM_CONNECT_TIME,
+                    "these new permissions need a reconnect until the cluster's upgrade is finalized");
+        }
     }
 
     private void disconnect(Disconnect packet) {
@@ -380,6 +425,9 @@ public final class ConnectedStage implements Stage {
         if (proofExpiry != null) {
             connection.deliveryLoop().timeouts().clear(proofExpiry);
         }
+        if (reAuthentication != null) {
+            connection.deliveryLoop().timeouts().clear(reAuthentication);
+        }
         if (publish != null) {
             publish.ended();
         }
@@ -390,7 +438,7 @@ public final class ConnectedStage implements Stage {
         boolean revoked = broker.access().accounts().isRevoked(client.identity());
         session.ended(
                 new SessionCommand.Detach(
-                        dropWill || revoked || isWillRevoked(),
+                        dropWill || revoked || willWithdrawn || isWillRevoked(),
                         sessionExpirySeconds,
                         presence ? why : null));
     }

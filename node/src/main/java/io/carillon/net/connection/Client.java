@@ -6,20 +6,61 @@ import io.carillon.record.Principal;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client that was let in.
- *
- * @param attachment the number that fences its connection
- * @param sessionExpirySeconds what its CONNECT asked for
- * @param method the method of enhanced authentication that its CONNECT named, or null
- */
-public record Client(
-        String id,
-        MqttVersion version,
-        Identity identity,
-        long attachment,
-        long sessionExpirySeconds,
-        @Nullable String method) {
+/** An accepted client. Only its identity changes, when it re-authenticates as the same user. */
+public final class Client {
+    private final String id;
+    private final MqttVersion version;
+    private final long attachment;
+    private final long sessionExpirySeconds;
+    private final @Nullable String method;
+    private volatile Identity identity;
+
+    public Client(
+            String id,
+            MqttVersion version,
+            Identity identity,
+            long attachment,
+            long sessionExpirySeconds,
+            @Nullable String method) {
+        this.id = id;
+        this.version = version;
+        this.identity = identity;
+        this.attachment = attachment;
+        this.sessionExpirySeconds = sessionExpirySeconds;
+        this.method = method;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public MqttVersion version() {
+        return version;
+    }
+
+    public Identity identity() {
+        return identity;
+    }
+
+    public void renew(Identity renewed) {
+        identity = renewed;
+    }
+
+    /** The number that fences its connection. */
+    public long attachment() {
+        return attachment;
+    }
+
+    /** As requested in CONNECT. */
+    public long sessionExpirySeconds() {
+        return sessionExpirySeconds;
+    }
+
+    /** The Authentication Method of its CONNECT. */
+    public @Nullable String method() {
+        return method;
+    }
+
     /** What stays with what it leaves here. */
     public Principal principal() {
         return principal(identity);

@@ -1,5 +1,7 @@
 package io.carillon.net.connection;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Behavior of other brokers that migrated clients rely on.
  *
@@ -11,8 +13,24 @@ public record Compatibility(
         boolean userNameAsClientId,
         String clientIdPrefix,
         boolean dropDeniedWill,
-        boolean queuePrefix) {
-    public static final Compatibility NONE = new Compatibility(false, "", false, false);
+        boolean queuePrefix,
+        boolean ignoreSdkSuffix) {
+    public static final Compatibility NONE = new Compatibility(false, "", false, false, false);
+
+    /**
+     * The user name of CONNECT without the AWS IoT SDK's metrics; null if nothing else was sent.
+     */
+    public @Nullable String userName(@Nullable String sent) {
+        if (!ignoreSdkSuffix || sent == null) {
+            return sent;
+        }
+        int query = sent.indexOf('?');
+        int suffix = Math.max(sent.lastIndexOf("?SDK="), sent.lastIndexOf("&SDK="));
+        if (query < 0 || suffix < query) {
+            return sent;
+        }
+        return suffix == 0 ? null : sent.substring(0, suffix);
+    }
 
     /** A client's filter in standard form, which is what sessions store and other nodes see. */
     public String standardFilter(String filter) {

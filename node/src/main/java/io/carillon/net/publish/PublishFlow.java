@@ -134,6 +134,10 @@ public final class PublishFlow implements AckQueue.Sink {
         sparse.release();
     }
 
+    public void permissionsChanged() {
+        routes.clear();
+    }
+
     private void deny(Publish packet, Denial denial) {
         switch (denial.check()) {
             case ACL, RESERVED_TOPIC, BRIDGE_STATE -> refuse(packet);

@@ -46,6 +46,10 @@ final class PublishRoutes {
         return route;
     }
 
+    void clear() {
+        routes = null;
+    }
+
     List<PublishTarget> used() {
         return routes == null
                 ? List.of()

@@ -295,6 +295,11 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     @Override
+    public void permissionsChanged() {
+        permission.renew(client.identity());
+    }
+
+    @Override
     public void turnEnded() {
         flushBatch();
         if (replay != null) {

@@ -15,7 +15,8 @@ final class ReceivePermission {
     private static final int SLOTS = 32;
 
     private final Access access;
-    private final Identity identity;
+    private Identity identity;
+    private int renewals;
     private long generation;
     private @Nullable Topic @Nullable [] topics;
 
@@ -27,8 +28,14 @@ final class ReceivePermission {
         this.identity = identity;
     }
 
+    void renew(Identity renewed) {
+        identity = renewed;
+        renewals++;
+    }
+
+    /** Advances with the ACL and with the token. */
     long generation() {
-        return access.generation();
+        return access.generation() + renewals;
     }
 
     /** The generation at or before which {@link #includes} last denied a topic. */
@@ -40,7 +47,7 @@ final class ReceivePermission {
         if (access.allowsAll(identity)) {
             return true;
         }
-        long now = access.generation();
+        long now = generation();
         if (generation != now) {
             generation = now;
             topics = null;

@@ -23,6 +23,9 @@ public sealed interface SessionLink permits TransientLink, DurableLink {
     /** How a session stands that is here; null if it is elsewhere. */
     @Nullable SessionState state(Message like);
 
+    /** The client has re-authenticated with other permissions. */
+    void permissionsChanged();
+
     /** No more packets in this turn. */
     void turnEnded();
 

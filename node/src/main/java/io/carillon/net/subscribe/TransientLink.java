@@ -137,6 +137,11 @@ public final class TransientLink implements SessionLink {
     }
 
     @Override
+    public void permissionsChanged() {
+        subscriber.renew(client.identity());
+    }
+
+    @Override
     public void turnEnded() {}
 
     @Override

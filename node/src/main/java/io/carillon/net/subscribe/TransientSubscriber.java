@@ -42,12 +42,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private final ClientConnection connection;
     private final Broker broker;
     private final String clientId;
-    private final Identity identity;
+    private Identity identity;
 
     /** Under these rules all subscriptions were checked that were made under them. */
     private final long rules;
 
-    private final boolean filtered;
+    private boolean filtered;
 
     private @Nullable ReceivePermission permission;
     private final TransientSession session;
@@ -85,6 +85,15 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         keepAliveSeconds,
                         broker.limits().queue().of(client.principal()),
                         this);
+    }
+
+    /**
+     * From now on each delivery is checked, because the subscriptions predate these permissions.
+     */
+    void renew(Identity renewed) {
+        identity = renewed;
+        filtered = true;
+        permission = null;
     }
 
     Identity identity() {

@@ -64,7 +64,13 @@ public final class OutboundCertificates {
         if (config.auth().jwt().flatMap(JwtConfig::keys).orElse(null)
                 instanceof JwtConfig.PublicKeys.Url url) {
             watch("auth.jwt", url.service());
+        } else {
+            config.auth()
+                    .jwt()
+                    .flatMap(JwtConfig::introspection)
+                    .ifPresent(opaque -> watch("auth.jwt", opaque.service()));
         }
+        config.admin().oidc().ifPresent(oidc -> watch("admin.oidc", oidc.issuer()));
     }
 
     private void watch(String name, RemoteTlsConfig tls) {

@@ -34,6 +34,9 @@ final class Connection {
     /** Set once the connection has ended, and the leader does not know it yet. */
     SessionCommand.@Nullable Detach ending;
 
+    /** The latest one, repeated to each new leader. */
+    SessionCommand.@Nullable Renew renewal;
+
     /** Whether the leader was told that the client takes no more. */
     boolean toldCongested;
 

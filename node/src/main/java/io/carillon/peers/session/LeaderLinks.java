@@ -119,6 +119,9 @@ final class LeaderLinks {
         if (!here) {
             tellOfChange(connection);
         }
+        if (connection.renewal != null) {
+            send(connection, connection.renewal);
+        }
         SessionCommand.Detach ending = connection.ending;
         if (ending != null) {
             send(connection, ending);

@@ -107,6 +107,10 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
         switch (command) {
             case Detach end -> links.end(connection, end);
+            case SessionCommand.Renew renewal -> {
+                connection.renewal = renewal;
+                links.send(connection, renewal);
+            }
             case Flow(boolean congested) -> links.flow(connection, congested);
             case SubscribeCommand _,
                     Packets _,

@@ -88,7 +88,11 @@ final class RemoteClients {
                                     each ->
                                             shards.execute(
                                                     channel.clientId(), channel.attachment, each));
-            case SubscribeCommand _, NotSent _, SessionCommand.Recheck _, SessionCommand.Window _ ->
+            case SubscribeCommand _,
+                    NotSent _,
+                    SessionCommand.Recheck _,
+                    SessionCommand.Window _,
+                    SessionCommand.Renew _ ->
                     shards.execute(channel.clientId(), channel.attachment, command);
         }
     }

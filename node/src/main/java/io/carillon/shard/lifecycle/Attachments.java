@@ -197,6 +197,10 @@ public final class Attachments {
         end(client, resumed, ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
     }
 
+    public void renew(Client client, SessionCommand.Renew renewal) {
+        sessions.renew(client, renewal.principal(), renewal.dropWill());
+    }
+
     /** An operator gives a client's session to a user; whoever is connected has to come again. */
     public void give(Client client, String userName, String cause) {
         kick(client, cause);

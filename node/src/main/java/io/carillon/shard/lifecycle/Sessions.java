@@ -324,6 +324,28 @@ public final class Sessions implements EvictedSessions.Host {
         }
     }
 
+    /** Stores the new groups of a connected client. */
+    void renew(Client client, Principal principal, boolean dropWill) {
+        own(client, principal);
+        SessionRow before = client.row();
+        if (before == null) {
+            return;
+        }
+        SessionRow row =
+                (dropWill ? before.withoutWill() : StoredWills.read(shard, before))
+                        .ownedBy(principal);
+        DurableSession session = client.session;
+        if (session == null) {
+            shard.journal().append(new SessionSaved(row, false));
+            client.willRow = StoredWills.connected(row);
+        } else {
+            applyLimits(client, session);
+            session.save(row, false, effects(client));
+            session.replace(StoredWills.connected(row));
+            shard.sessionQuota().count(client);
+        }
+    }
+
     /** Stores the will of a client whose session ends with its connection. */
     void saveWill(Client client, AttachRequest request) {
         SessionRow before = client.willRow; // of the same connection, which asks again

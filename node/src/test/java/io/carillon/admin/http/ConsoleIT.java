@@ -53,6 +53,11 @@ final class ConsoleIT {
         }
     }
 
+    @Test
+    void oauthWorksWithARealProvider() throws Exception {
+        run("oauth", Map.of());
+    }
+
     private void run(String script, Map<String, String> variables) throws Exception {
         Path log = folder.resolve("log");
         ProcessBuilder npm =

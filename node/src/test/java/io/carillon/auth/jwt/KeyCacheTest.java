@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.ProviderStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,12 +25,20 @@ final class KeyCacheTest {
     private TrustedKeys first;
     private TrustedKeys second;
     private KeyCache cache;
+    private int withdrawals;
 
     @BeforeEach
     void make() throws AuthException {
         first = keys(1);
         second = keys(2);
-        cache = new KeyCache("test", this::read, TrustedKeys.NONE, REFRESH_NANOS, () -> now);
+        cache =
+                new KeyCache(
+                        "test",
+                        this::read,
+                        TrustedKeys.NONE,
+                        REFRESH_NANOS,
+                        () -> now,
+                        () -> withdrawals++);
     }
 
     private static TrustedKeys keys(int each) throws AuthException {
@@ -44,15 +54,15 @@ final class KeyCacheTest {
     }
 
     private void holdsFirst() {
-        var _ = cache.current();
+        cache.tick();
         reads.getLast().complete(first);
-        assertSame(first, cache.current().join());
+        assertSame(first, cache.current());
         assertEquals(1, reads.size());
     }
 
     @Test
     void allWaitForOneRead() {
-        var one = cache.current();
+        var one = cache.reload();
         var two = cache.renewed();
         assertEquals(1, reads.size());
         assertFalse(one.isDone());
@@ -62,12 +72,25 @@ final class KeyCacheTest {
     }
 
     @Test
-    void theyAreReadAgainWhenTheyAreOld() {
+    void aBackgroundRefreshDelaysNoLoginAndReportsWithdrawals() {
         holdsFirst();
+        cache.tick();
+        assertEquals(1, reads.size());
         now += REFRESH_NANOS;
-        var current = cache.current();
+        cache.tick();
+        assertSame(first, cache.current());
         reads.get(1).complete(second);
-        assertSame(second, current.join());
+        assertSame(second, cache.current());
+        assertEquals(1, withdrawals);
+    }
+
+    @Test
+    void anEmptyKeySetWithdrawsAllKeys() throws AuthException {
+        holdsFirst();
+        var reload = cache.reload();
+        reads.getLast().complete(KeyReader.published("{\"keys\":[]}", "test"));
+        assertSame(TrustedKeys.NONE, reload.join());
+        assertEquals(1, withdrawals);
     }
 
     @Test
@@ -87,19 +110,21 @@ final class KeyCacheTest {
         holdsFirst();
         now += REFRESH_NANOS;
         assertSame(first, failing());
-        assertSame(first, cache.current().join()); // no second try just now
+        assertSame(first, cache.renewed().join()); // no second try just now
         assertEquals(2, reads.size());
         now += TimeUnit.DAYS.toNanos(1);
         assertSame(TrustedKeys.NONE, failing());
         now += KeyCache.PAUSE_NANOS;
-        var back = cache.current();
+        assertFalse(cache.isWithdrawn(first.entries().getFirst().key()));
+        cache.tick();
         reads.getLast().complete(second);
-        assertSame(second, back.join());
+        assertSame(second, cache.current());
+        assertEquals(new ProviderStatus(null, Duration.ZERO), cache.status());
     }
 
     private TrustedKeys failing() {
-        var current = cache.current();
+        cache.tick();
         reads.getLast().completeExceptionally(new IOException("not there"));
-        return current.join();
+        return cache.current();
     }
 }

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.OctetSequenceKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import io.carillon.address.AddressGroups;
@@ -21,8 +24,13 @@ import io.carillon.config.auth.JwtConfig.PublicKeys;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.testing.TokenIssuer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.security.interfaces.EdECPublicKey;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests which tokens are believed, and what they say. */
@@ -81,9 +90,12 @@ final class TokenCheckTest {
                                 Optional.of("client_id"),
                                 Optional.of("realm.roles"),
                                 Optional.of("https://example.org/publish"),
-                                Optional.empty())),
+                                Optional.empty()),
+                        false,
+                        Optional.empty()),
                 InstantSource.system(),
-                new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()));
+                new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
+                () -> {});
     }
 
     @AfterEach
@@ -241,6 +253,41 @@ final class TokenCheckTest {
                 List.of("", "secret", "a.b.c", "eyJ.eyJ.x", "pass.word.with.dots!")) {
             assertEquals(Optional.empty(), ask(password), password);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Ed25519, EdDSA", "Ed448, EdDSA", "Ed25519, Ed25519"})
+    void edwardsKeysVerifyAsPemAndAsJwk(String curve, String algorithm) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(curve);
+        KeyPair pair = generator.generateKeyPair();
+        String pem =
+                "-----BEGIN PUBLIC KEY-----\n"
+                        + Base64.getMimeEncoder().encodeToString(pair.getPublic().getEncoded())
+                        + "\n-----END PUBLIC KEY-----\n";
+        String jwks = new JWKSet(EdDsa.jwk((EdECPublicKey) pair.getPublic())).toString();
+        for (String keys : List.of(pem, jwks)) {
+            check.close();
+            check =
+                    open(
+                            Files.writeString(folder.resolve("ed"), keys),
+                            folder.resolve("secret"),
+                            algorithm);
+            accepted(signEdwards(pair, algorithm));
+            assertRefused(
+                    "signature of its token is wrong",
+                    signEdwards(generator.generateKeyPair(), algorithm));
+        }
+    }
+
+    private static String signEdwards(KeyPair pair, String algorithm) throws Exception {
+        String input =
+                new JWSHeader(JWSAlgorithm.parse(algorithm)).toBase64URL()
+                        + "."
+                        + Base64URL.encode(good().build().toString());
+        Signature signature = Signature.getInstance("EdDSA");
+        signature.initSign(pair.getPrivate());
+        signature.update(input.getBytes(StandardCharsets.US_ASCII));
+        return input + "." + Base64URL.encode(signature.sign());
     }
 
     @Test

@@ -54,10 +54,12 @@ class TokenFuzzTest {
                                             Optional.empty(),
                                             Optional.of("a.groups"),
                                             Optional.of("publish"),
-                                            Optional.of("subscribe"))),
+                                            Optional.of("subscribe")),
+                                    false,
+                                    Optional.empty()),
                             InstantSource.system(),
-                            new FailedAttempts(
-                                    10, new AddressGroups(64), () -> 0, new LongAdder()));
+                            new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
+                            () -> {});
             Files.delete(secret);
             return check;
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Logins;
+import io.carillon.auth.remote.AnswerCache;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +66,7 @@ final class AnswerTest {
     @Test
     void itIsRememberedForAWhileAndTheOldestGoesFirst() throws AuthException {
         long[] now = {0};
-        AnswerCache cache = new AnswerCache(100, 2, () -> now[0]);
+        AnswerCache<Answer> cache = new AnswerCache<>(100, 2, () -> now[0]);
         Answer yes = Answer.parse("{\"result\":\"allow\"}");
         cache.keep("a", yes);
         cache.keep("b", yes);

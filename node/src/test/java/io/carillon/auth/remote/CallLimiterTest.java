@@ -1,4 +1,4 @@
-package io.carillon.auth.webhook;
+package io.carillon.auth.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

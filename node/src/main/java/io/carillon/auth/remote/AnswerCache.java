@@ -1,4 +1,4 @@
-package io.carillon.auth.webhook;
+package io.carillon.auth.remote;
 
 import io.carillon.loop.AnyThread;
 import java.util.LinkedHashMap;
@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers of the last while, by question; when it is full the oldest go. */
 @AnyThread
-final class AnswerCache {
-    private record Kept(Answer answer, long sinceNanos) {}
+public final class AnswerCache<T> {
+    private record Kept<T>(T answer, long sinceNanos) {}
 
     private final long ageNanosMax;
     private final LongSupplier nanoTime;
-    private final Map<String, Kept> answers;
+    private final Map<String, Kept<T>> answers;
 
     /**
      * An empty cache.
      *
      * @param ageNanosMax 0 to keep nothing
      */
-    AnswerCache(long ageNanosMax, int entriesMax, LongSupplier nanoTime) {
+    public AnswerCache(long ageNanosMax, int entriesMax, LongSupplier nanoTime) {
         this.ageNanosMax = ageNanosMax;
         this.nanoTime = nanoTime;
         this.answers =
@@ -28,24 +28,24 @@ final class AnswerCache {
                     private static final long serialVersionUID = 1L;
 
                     @Override
-                    protected boolean removeEldestEntry(Map.Entry<String, Kept> eldest) {
+                    protected boolean removeEldestEntry(Map.Entry<String, Kept<T>> eldest) {
                         return size() > entriesMax;
                     }
                 };
     }
 
-    synchronized @Nullable Answer find(String question) {
-        Kept kept = answers.get(question);
+    public synchronized @Nullable T find(String question) {
+        Kept<T> kept = answers.get(question);
         return kept != null && nanoTime.getAsLong() - kept.sinceNanos < ageNanosMax
                 ? kept.answer
                 : null;
     }
 
-    synchronized void keep(String question, Answer answer) {
+    public synchronized void keep(String question, T answer) {
         if (ageNanosMax > 0) {
             // Anew, so that the order is that of age.
             answers.remove(question);
-            answers.put(question, new Kept(answer, nanoTime.getAsLong()));
+            answers.put(question, new Kept<>(answer, nanoTime.getAsLong()));
         }
     }
 }

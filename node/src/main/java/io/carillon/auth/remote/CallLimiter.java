@@ -1,4 +1,4 @@
-package io.carillon.auth.webhook;
+package io.carillon.auth.remote;
 
 import io.carillon.loop.AnyThread;
 import java.util.ArrayDeque;
@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * finds too many ahead, is told so: its client has given up.
  */
 @AnyThread
-final class CallLimiter {
+public final class CallLimiter {
     private static final int WAITING_MAX = 10_000;
 
     private record Waiting(Runnable call, Runnable late, long sinceNanos) {}
@@ -21,7 +21,7 @@ final class CallLimiter {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int running;
 
-    CallLimiter(int runningMax, long waitNanosMax, LongSupplier nanoTime) {
+    public CallLimiter(int runningMax, long waitNanosMax, LongSupplier nanoTime) {
         this.runningMax = runningMax;
         this.waitNanosMax = waitNanosMax;
         this.nanoTime = nanoTime;
@@ -33,7 +33,7 @@ final class CallLimiter {
      * @param call must not wait, and lead to one {@link #done}, later
      * @param late runs instead if its turn does not come in time
      */
-    void take(Runnable call, Runnable late) {
+    public void take(Runnable call, Runnable late) {
         boolean now;
         synchronized (this) {
             now = running < runningMax;
@@ -48,7 +48,7 @@ final class CallLimiter {
     }
 
     /** A call has ended. */
-    void done() {
+    public void done() {
         while (true) {
             Waiting next;
             synchronized (this) {

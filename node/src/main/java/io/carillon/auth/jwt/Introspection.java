@@ -1,0 +1,211 @@
+package io.carillon.auth.jwt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.carillon.auth.AuthException;
+import io.carillon.auth.KeyedHash;
+import io.carillon.auth.Proof;
+import io.carillon.auth.ProviderStatus;
+import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallLimiter;
+import io.carillon.auth.remote.RemoteService;
+import io.carillon.config.auth.IntrospectionConfig;
+import io.carillon.loop.AnyThread;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the issuer about opaque tokens. Source: RFC 7662. */
+@AnyThread
+final class Introspection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
+    private static final Pattern TOKEN = Pattern.compile("[!-~]{1,8192}");
+    private static final Set<String> ACCESS_TOKEN_TYPES =
+            Set.of("bearer", "access_token", "access");
+    private static final int CACHED_CHARS_MAX = 8_192;
+    private static final Duration LIFETIME_WITHOUT_EXP = Duration.ofHours(1);
+
+    private final IntrospectionConfig config;
+    private final Optional<String> issuer;
+    private final Supplier<CompletableFuture<URI>> endpoint;
+    private final InstantSource clock;
+    private final RemoteService service;
+    private final CallLimiter calls;
+    private final KeyedHash hash = new KeyedHash();
+    private final Map<String, CompletableFuture<Verdict>> inFlight = new ConcurrentHashMap<>();
+
+    // Separate, so that invalid tokens cannot evict valid ones.
+    private final AnswerCache<Verdict> valid;
+    private final AnswerCache<Verdict> invalid;
+
+    private volatile @Nullable String failure;
+    private volatile long failedAt;
+
+    Introspection(
+            IntrospectionConfig config,
+            Optional<String> issuer,
+            Optional<Discovery> discovery,
+            InstantSource clock)
+            throws AuthException {
+        var _ = ClientSecret.read(config.clientSecretFile());
+        this.config = config;
+        this.issuer = issuer;
+        this.clock = clock;
+        this.endpoint =
+                () ->
+                        config.discovered()
+                                ? discovery.orElseThrow().endpoint("introspection_endpoint")
+                                : CompletableFuture.completedFuture(config.service().url());
+        this.service = new RemoteService(config.service());
+        this.calls =
+                new CallLimiter(
+                        config.callsMax(),
+                        TimeUnit.MILLISECONDS.toNanos(config.service().timeoutMillis()),
+                        System::nanoTime);
+        long cacheNanos = TimeUnit.MILLISECONDS.toNanos(config.cacheMillis());
+        this.valid = new AnswerCache<>(cacheNanos, config.cacheEntriesMax(), System::nanoTime);
+        this.invalid =
+                new AnswerCache<>(
+                        Math.min(cacheNanos, KeyCache.PAUSE_NANOS),
+                        config.cacheEntriesMax(),
+                        System::nanoTime);
+    }
+
+    /** Neither blocks nor fails. The caller checks the claims, including the expiry. */
+    CompletableFuture<Verdict> verify(String token) {
+        if (!TOKEN.matcher(token).matches()) {
+            return CompletableFuture.completedFuture(new Verdict.Invalid("its token is malformed"));
+        }
+        String key = HexFormat.of().formatHex(hash.of(token.getBytes(UTF_8)));
+        Verdict cached = valid.find(key);
+        cached = cached == null ? invalid.find(key) : cached;
+        if (cached != null) {
+            return CompletableFuture.completedFuture(cached);
+        }
+        CompletableFuture<Verdict> result = new CompletableFuture<>();
+        CompletableFuture<Verdict> earlier = inFlight.putIfAbsent(key, result);
+        if (earlier != null) {
+            return earlier;
+        }
+        Consumer<Verdict> finish =
+                verdict -> {
+                    inFlight.remove(key);
+                    result.complete(verdict);
+                };
+        calls.take(
+                () ->
+                        Thread.startVirtualThread(
+                                () -> {
+                                    Verdict verdict = request(token, key);
+                                    calls.done();
+                                    finish.accept(verdict);
+                                }),
+                () ->
+                        finish.accept(
+                                new Verdict.Unavailable(
+                                        "too many tokens are awaiting introspection")));
+        return result;
+    }
+
+    private Verdict request(String token, String key) {
+        try {
+            // Read each time, so that a rotated secret needs no reload.
+            String secret = ClientSecret.read(config.clientSecretFile());
+            String credentials =
+                    URLEncoder.encode(config.clientId(), UTF_8)
+                            + ":"
+                            + URLEncoder.encode(secret, UTF_8);
+            String form = "token_type_hint=access_token&token=" + URLEncoder.encode(token, UTF_8);
+            HttpRequest request =
+                    HttpRequest.newBuilder(endpoint.get().join())
+                            .header("Accept", "application/json")
+                            .header("Content-Type", "application/x-www-form-urlencoded")
+                            .header(
+                                    "Authorization",
+                                    "Basic "
+                                            + Base64.getEncoder()
+                                                    .encodeToString(credentials.getBytes(UTF_8)))
+                            .POST(HttpRequest.BodyPublishers.ofString(form))
+                            .build();
+            String json = service.send(request).join();
+            Verdict verdict = interpret(JWTClaimsSet.parse(json));
+            if (json.length() <= CACHED_CHARS_MAX) {
+                (verdict instanceof Verdict.Valid ? valid : invalid).keep(key, verdict);
+            }
+            failure = null;
+            return verdict;
+        } catch (AuthException | ParseException | RuntimeException e) {
+            failedAt = System.nanoTime();
+            String cause =
+                    "token introspection at " + service + " failed: " + AuthException.describe(e);
+            failure = cause;
+            LOG.error("{}; check the provider and the client secret", cause);
+            return new Verdict.Unavailable("the identity provider is unavailable");
+        }
+    }
+
+    private Verdict interpret(JWTClaimsSet response) throws AuthException {
+        if (!(response.getClaim("active") instanceof Boolean active)) {
+            throw new AuthException("the response has no boolean field \"active\"");
+        }
+        if (!active) {
+            return new Verdict.Invalid("the identity provider reports its token as inactive");
+        }
+        for (String field : List.of("token_type", "token_use")) {
+            if (response.getClaim(field) instanceof String type
+                    && !ACCESS_TOKEN_TYPES.contains(type.toLowerCase(Locale.ROOT))) {
+                return new Verdict.Invalid("its token is not a bearer access token");
+            }
+        }
+        // All other fields are optional.
+        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder(response);
+        if (response.getIssuer() == null) {
+            issuer.ifPresent(claims::issuer);
+        }
+        if (response.getSubject() == null && response.getClaim("username") == null) {
+            claims.claim(
+                    "sub", response.getClaim("client_id")); // client credentials; RFC 9068, 2.2
+        }
+        if (response.getExpirationTime() == null) {
+            claims.expirationTime(Date.from(clock.instant().plus(LIFETIME_WITHOUT_EXP)));
+        }
+        return new Verdict.Valid(claims.build(), Proof.LASTING);
+    }
+
+    /** Probes a failed endpoint, so that its status recovers without a login. */
+    void tick() {
+        if (failure != null && System.nanoTime() - failedAt >= KeyCache.PAUSE_NANOS) {
+            var _ = verify("carillon-health-probe");
+        }
+    }
+
+    ProviderStatus status() {
+        return new ProviderStatus(failure, null);
+    }
+
+    @Override
+    public void close() {
+        service.close();
+    }
+}

@@ -1,0 +1,208 @@
+package io.carillon.auth.jwt;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.BadJWTException;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import io.carillon.auth.AuthException;
+import io.carillon.auth.Proof;
+import io.carillon.auth.ProviderStatus;
+import io.carillon.config.auth.JwtConfig;
+import io.carillon.loop.AnyThread;
+import io.carillon.watch.Reloadable;
+import java.security.GeneralSecurityException;
+import java.security.Key;
+import java.security.interfaces.EdECPublicKey;
+import java.text.ParseException;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Verifies the tokens of one issuer, by signature or by introspection. Its futures never fail. */
+@AnyThread
+public final class TokenVerifier implements Reloadable, AutoCloseable {
+    private final List<String> algorithms;
+    private final TokenKeys keys;
+    private final Optional<Introspection> introspection;
+    private final DefaultJWSVerifierFactory verifiers = new DefaultJWSVerifierFactory();
+    private final DefaultJWTClaimsVerifier<SecurityContext> standardClaims;
+
+    /** Blocks on files, but not on the issuer. */
+    public TokenVerifier(JwtConfig config, InstantSource clock, Runnable onKeyWithdrawal)
+            throws AuthException {
+        algorithms = config.algorithms();
+        standardClaims = standardClaims(config, clock);
+        keys = new TokenKeys(config, onKeyWithdrawal);
+        try {
+            introspection =
+                    config.introspection().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new Introspection(
+                                            config.introspection().get(),
+                                            config.issuer(),
+                                            keys.discovery(),
+                                            clock));
+        } catch (AuthException e) {
+            keys.close();
+            throw e;
+        }
+    }
+
+    private static DefaultJWTClaimsVerifier<SecurityContext> standardClaims(
+            JwtConfig config, InstantSource clock) {
+        JWTClaimsSet.Builder exactly = new JWTClaimsSet.Builder();
+        config.issuer().ifPresent(exactly::issuer);
+        // The library calls contains(null), which an immutable set rejects.
+        Set<String> audiences =
+                config.audiences().isEmpty() ? null : new HashSet<>(config.audiences());
+        DefaultJWTClaimsVerifier<SecurityContext> verifier =
+                new DefaultJWTClaimsVerifier<>(
+                        audiences, exactly.build(), Set.of("exp"), Set.of()) {
+                    @Override
+                    protected Date currentTime() {
+                        return Date.from(clock.instant());
+                    }
+                };
+        verifier.setMaxClockSkew((int) config.clockSkewSeconds());
+        return verifier;
+    }
+
+    /** Empty unless the text is a JWT that is verified locally. */
+    public Optional<JWT> parse(String text) {
+        try {
+            return Optional.of(JWTParser.parse(text))
+                    .filter(
+                            token ->
+                                    introspection.isEmpty()
+                                            || (token instanceof SignedJWT
+                                                    && !algorithms.isEmpty()));
+        } catch (ParseException | RuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Checks signature, issuer, audience and validity period. */
+    public CompletableFuture<Verdict> verify(JWT token) {
+        return verifySignature(token).thenApply(this::checkClaims);
+    }
+
+    public boolean introspects() {
+        return introspection.isPresent();
+    }
+
+    /** Like {@link #verify}, for an opaque token. */
+    public CompletableFuture<Verdict> introspect(String token) {
+        return introspection.orElseThrow().verify(token).thenApply(this::checkClaims);
+    }
+
+    /** Checks no claim. Waits for the issuer only if the key is unknown. */
+    public CompletableFuture<Verdict> verifySignature(JWT token) {
+        String algorithm = String.valueOf(token.getHeader().getAlgorithm());
+        if (!(token instanceof SignedJWT signed) || !algorithms.contains(algorithm)) {
+            // Source: RFC 8725, 3.1.
+            return CompletableFuture.completedFuture(
+                    new Verdict.Invalid(
+                            "its token has algorithm "
+                                    + algorithm
+                                    + ", which auth.jwt.algorithms does not allow"));
+        }
+        JWSHeader header = signed.getHeader();
+        KeyCache cache = keys.of(header);
+        return CompletableFuture.completedFuture(cache.current())
+                .thenCompose(
+                        known ->
+                                known.matching(header).isEmpty()
+                                        ? cache.renewed()
+                                        : CompletableFuture.completedFuture(known))
+                .thenApply(trusted -> checkSignature(signed, trusted.matching(header), cache))
+                .exceptionally(
+                        failure ->
+                                new Verdict.Invalid(
+                                        "its token cannot be verified: "
+                                                + AuthException.describe(failure)));
+    }
+
+    private Verdict checkSignature(SignedJWT token, List<Key> candidates, KeyCache cache) {
+        JWSHeader header = token.getHeader();
+        if (candidates.isEmpty()) {
+            return cache.status().failure() == null
+                    ? new Verdict.Invalid(
+                            "its token is signed by an unknown key " + header.getKeyID())
+                    : new Verdict.Unavailable("the keys to verify its token are unavailable");
+        }
+        try {
+            for (Key key : candidates) {
+                if (key instanceof EdECPublicKey edwards
+                        ? EdDsa.verifies(token, edwards)
+                        : token.verify(verifiers.createJWSVerifier(header, key))) {
+                    JWTClaimsSet claims = token.getJWTClaimsSet();
+                    Proof signature =
+                            () ->
+                                    cache.isWithdrawn(key)
+                                            ? "the key that signed its token was withdrawn"
+                                            : null;
+                    return claims == null
+                            ? new Verdict.Invalid("its token holds no claims")
+                            : new Verdict.Valid(claims, signature);
+                }
+            }
+            return new Verdict.Invalid("the signature of its token is wrong");
+        } catch (JOSEException | GeneralSecurityException | ParseException e) {
+            return new Verdict.Invalid("its token cannot be verified: " + e.getMessage());
+        }
+    }
+
+    private Verdict checkClaims(Verdict verdict) {
+        if (!(verdict instanceof Verdict.Valid valid)) {
+            return verdict;
+        }
+        try {
+            standardClaims.verify(valid.claims(), null);
+            return valid.claims().getExpirationTime() == null
+                    ? new Verdict.Invalid("its token has no expiry")
+                    : valid;
+        } catch (BadJWTException | RuntimeException e) {
+            return new Verdict.Invalid("its token is not accepted: " + e.getMessage());
+        }
+    }
+
+    public Optional<Discovery> discovery() {
+        return keys.discovery();
+    }
+
+    public Optional<ProviderStatus> keyStatus() {
+        return keys.status();
+    }
+
+    public Optional<ProviderStatus> introspectionStatus() {
+        return introspection.map(Introspection::status);
+    }
+
+    /** Called once a second. Does not block. */
+    public void tick() {
+        keys.tick();
+        introspection.ifPresent(Introspection::tick);
+    }
+
+    @Override
+    public void reload() {
+        keys.reload();
+    }
+
+    @Override
+    public void close() {
+        keys.close();
+        introspection.ifPresent(Introspection::close);
+    }
+}

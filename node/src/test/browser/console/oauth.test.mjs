@@ -1,0 +1,146 @@
+// Three nodes behind a load balancer, with oidc-provider, MQTT.js and Chromium.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer, request as forward } from 'node:http';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { promisify } from 'node:util';
+import { BIN, Plant } from './plant.mjs';
+import { IdentityProvider, SECRET, SHORT_SECONDS } from './provider.mjs';
+import { assertAccessible, press, sees } from './steps.mjs';
+
+const plant = new Plant();
+const provider = new IdentityProvider();
+let url;
+
+/** A sign-on begins on the first node and finishes on the second; the third serves the API. */
+const balancer = createServer((request, response) => {
+  const node = request.url === '/sso/begin' ? 0 : request.url.startsWith('/api/') ? 2 : 1;
+  const options = { method: request.method, headers: request.headers, agent: false };
+  const upstream = forward(plant.nodes[node].url + request.url, options, (answer) =>
+    answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+  );
+  request.pipe(upstream).on('error', () => response.destroy());
+});
+
+before(async () => {
+  await once(balancer.listen(0, plant.host), 'listening');
+  url = `http://${plant.host}:${balancer.address().port}`;
+  await provider.start(plant.host, `${url}/`);
+  writeFileSync(join(plant.folder, 'secret'), SECRET);
+  await plant.start([
+    `auth.jwt.issuer=${provider.url}`,
+    'auth.jwt.audience=mqtt',
+    'auth.jwt.clockSkew=0',
+    'auth.jwt.publishClaim=publish',
+    'auth.jwt.disconnectOnKeyWithdrawal=true',
+    'auth.jwt.introspection.clientId=broker',
+    `auth.jwt.introspection.clientSecretFile=${join(plant.folder, 'secret')}`,
+    `admin.oidc.issuer=${provider.url}`,
+    'admin.oidc.clientId=console',
+    `admin.oidc.redirectUrl=${url}/`,
+    'admin.oidc.audience=carillon-admin',
+    'admin.oidc.roles=admins=admin',
+  ]);
+});
+
+after(async () => {
+  await plant.close();
+  provider.close();
+  balancer.close().closeAllConnections();
+});
+
+const credentials = async (resource) => ({
+  authenticationMethod: 'OAUTH2-JWT',
+  authenticationData: Buffer.from(await provider.token('pump', resource)),
+});
+
+async function connect(id, resource, node = 0) {
+  const will = { topic: `will/${id}`, payload: 'gone' };
+  return plant.connect(id, { node, will, properties: await credentials(resource) });
+}
+
+/** MQTT.js has no public call that starts a re-authentication. */
+async function renew(client, resource) {
+  client._sendPacket({ cmd: 'auth', reasonCode: 0x19, properties: await credentials(resource) });
+  const { cmd, reasonCode } = await new Promise((resolve) => client.once('packetreceive', resolve));
+  assert.deepEqual([cmd, reasonCode], ['auth', 0]);
+}
+
+async function signOn(account) {
+  const tab = await plant.open('bans', { role: null, url });
+  await press(tab, 'Log in with single sign-on');
+  await tab.getByRole('textbox', { name: 'Account' }).fill(account);
+  await tab.keyboard.press('Enter');
+  return tab;
+}
+
+test('an opaque token is introspected', async () => {
+  await renew(await connect('opaque', 'opaque'), 'device');
+  await plant.connect('as-password', { username: 'any', password: await provider.token('pump', 'opaque') });
+  await assert.rejects(plant.connect('wrong', { username: 'any', password: 'unknown' }), { code: 0x86 });
+});
+
+test('a client stays connected through three token lifetimes and a key rotation', async () => {
+  const client = await connect('renewing', 'short');
+  const idle = await connect('idle', 'short');
+  const expired = once(idle, 'disconnect');
+  await client.subscribeAsync('data');
+  for (let second = 0; second <= 3 * SHORT_SECONDS; second++) {
+    if (second === SHORT_SECONDS) provider.rotate();
+    await renew(client, 'short');
+    client.publish('$delayed/1/data', 'tick');
+    const [topic] = await Promise.race([once(client, 'message'), once(client, 'close')]);
+    assert.equal(topic, 'data');
+  }
+  assert.equal((await expired)[0].reasonCode, 0xa0);
+  await client.endAsync();
+});
+
+test('a will that the renewed token denies is dropped, whichever node leads the session', async () => {
+  const observer = await plant.connect('observer');
+  await observer.subscribeAsync('will/narrow/#');
+  const first = once(observer, 'message');
+  for (const node of [0, 1, 2]) {
+    const client = await connect('narrow', 'device', node);
+    await renew(client, 'narrow');
+    await assert.rejects(client.publishAsync('will/narrow', 'x', { qos: 1 }), { code: 0x87 });
+    await (await connect('narrow', 'device', node)).endAsync();
+  }
+  await observer.publishAsync('will/narrow/marker', 'x');
+  assert.equal((await first)[0], 'will/narrow/marker');
+});
+
+test('a person signs on with the callback at another node', async () => {
+  const tab = await signOn('ana');
+  await sees(tab, 'sso:ana@example.org');
+  assert.equal(tab.url(), `${url}/#/bans`);
+  assert.match(readFileSync(plant.nodes[1].log, 'utf8'), /LogIn.*sso:ana@example.org/);
+  await tab.reload();
+  await press(tab, 'Log out');
+  await tab.goto(`${url}/?code=unsolicited&state=unknown`);
+  await sees(tab, 'this tab did not start the sign-on');
+  await assertAccessible(tab);
+  await sees(await signOn('ben'), 'sso:ben@example.org has no role');
+});
+
+test('carillonctl accepts an admin token, but not a device token', async () => {
+  const ban = async (resource) => {
+    const env = { ...process.env, CARILLONCTL_TOKEN: await provider.token('pipeline', resource) };
+    const command = ['--address', `${plant.host}:9883`, 'ban', 'add', '--client', 'stolen'];
+    await promisify(execFile)(join(BIN, 'carillonctl'), command, { env });
+  };
+  await ban('admin');
+  await assert.rejects(ban('device'), /the login is rejected/);
+  assert.match(readFileSync(plant.nodes[0].log, 'utf8'), /AddBan.*sso:pipeline/);
+});
+
+test('known keys and local tokens work while the provider is down', async () => {
+  const [jwt, opaque] = [await credentials('device'), await credentials('opaque')];
+  provider.close();
+  await plant.connect('known-key', { properties: jwt });
+  await assert.rejects(plant.connect('uncached', { properties: opaque }), { code: 0x88 });
+  await sees(await plant.open('', { url }), 'admin-token');
+});

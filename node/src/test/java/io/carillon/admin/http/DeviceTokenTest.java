@@ -1,0 +1,224 @@
+package io.carillon.admin.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.testing.TokenIssuer;
+import io.carillon.testing.UserClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Discovery, renewal, key withdrawal and introspection for MQTT clients. */
+final class DeviceTokenTest extends AccessFixture {
+    @AutoClose private FakeProvider provider;
+
+    private void startWith(String... more) throws Exception {
+        provider = new FakeProvider();
+        Stream<String> settings =
+                Stream.of(
+                        "auth.jwt.issuer=" + provider.url(),
+                        "auth.jwt.audience=mqtt",
+                        "auth.jwt.clockSkew=0");
+        start(Stream.concat(settings, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private String token(String user, String... rights) {
+        return provider.sign(provider.claims(user).claim("rights", List.of(rights)));
+    }
+
+    private UserClient client(String id, String token, long expirySeconds) throws IOException {
+        return new UserClient(mqtt(), id, token, expirySeconds).accepted();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void aRenewalAppliesNewTopicsAtOnceAndDropsADeniedWill(int expiry) throws Exception {
+        startWith("auth.jwt.publishClaim=rights", "auth.jwt.subscribeClaim=rights");
+        try (UserClient ann = client("ann", token("ann", "will/#", "in/#", "a"), expiry);
+                UserClient bob = connect("", token("bob", "#"))) {
+            assertTrue(
+                    ann.subscribes("in/#") && bob.subscribes("will/#") && bob.publishes("in/old"));
+            assertEquals("in/old", ann.nextTopic());
+            assertTrue(ann.publishes("a"));
+            assertFalse(ann.publishes("b"));
+
+            ann.renew(token("ann", "in/new", "b")).expectRenewed();
+            assertFalse(ann.publishes("a"));
+            assertTrue(ann.publishes("b") && bob.publishes("in/old") && bob.publishes("in/new"));
+            assertEquals("in/new", ann.nextTopic());
+
+            // At a takeover the shard publishes the will without asking the connection.
+            try (UserClient successor = client("ann", token("ann", "#"), 0)) {
+                assertTrue(successor.publishes("will/marker"));
+                assertEquals("will/marker", bob.nextTopic());
+            }
+        }
+    }
+
+    @Test
+    void aRenewalReleasesWithheldMessages() throws Exception {
+        startWith("auth.jwt.subscribeClaim=rights");
+        try (UserClient ann = client("ann", token("ann", "#"), 60);
+                UserClient bob = connect("", token("bob"))) {
+            ann.send(Subscribe.of(1, "in/#", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            ann.expect(Suback.class);
+            ann.renew(token("ann", "in/b")).expectRenewed();
+            assertTrue(bob.publishes("in/a") && bob.publishes("in/b"));
+            assertEquals("in/b", ann.nextTopic());
+            ann.renew(token("ann", "#")).expectRenewed();
+            assertEquals("in/a", ann.nextTopic());
+        }
+    }
+
+    @Test
+    void aRenewalNeedsAValidTokenOfTheSameUserAndSetsTheExpiry() throws Exception {
+        startWith();
+        for (String token :
+                List.of(
+                        token("bob"),
+                        "junk",
+                        provider.sign(provider.claims("ann").audience("billing")))) {
+            try (UserClient ann = client("ann", token("ann"), 0)) {
+                ann.renew(token).expectRevoked();
+            }
+        }
+        try (UserClient ann = client("ann", token("ann"), 0)) {
+            Date soon = Date.from(Instant.now().plusSeconds(2));
+            ann.renew(provider.sign(provider.claims("ann").expirationTime(soon))).expectRenewed();
+            assertEquals(ReasonCode.MAXIMUM_CONNECT_TIME, ann.expect(Disconnect.class).reason());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWithdrawnKeyDisconnectsOnlyIfConfigured(boolean disconnect) throws Exception {
+        startWith("auth.jwt.disconnectOnKeyWithdrawal=" + disconnect);
+        try (UserClient ann = client("ann", token("ann"), 0)) {
+            provider.signer = TokenIssuer.es256("second");
+            assertEquals(ReasonCode.SUCCESS, login("", token("bob")));
+            if (disconnect) {
+                ann.expectRevoked();
+            } else {
+                assertTrue(ann.publishes("a"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ban add --user ann, BANNED", "user revoke ann, NOT_AUTHORIZED"})
+    void aLockoutAppliesToRenewedAndNewConnections(String lockout, ReasonCode reason)
+            throws Exception {
+        startWith();
+        try (UserClient ann = client("ann", token("ann"), 0)) {
+            ann.renew(token("ann")).expectRenewed();
+            command("(?s).*", lockout);
+            assertTrue(ann.expect(Disconnect.class).reason().isError());
+        }
+        try (UserClient ann = new UserClient(mqtt(), "ann", token("ann"), 0)) {
+            assertEquals(reason, ann.answer());
+        }
+    }
+
+    @Test
+    void anOutageAffectsOnlyUnknownKeysAndIsExported() throws Exception {
+        startWith();
+        String known = token("ann");
+        assertEquals(ReasonCode.SUCCESS, login("", known));
+        provider.down = true;
+        provider.signer = TokenIssuer.es256("second");
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token("ann")));
+        assertEquals(ReasonCode.SUCCESS, login("", known));
+        URI metrics =
+                URI.create(
+                        "http://127.0.0.1:"
+                                + node.broker().httpAddress().orElseThrow().getPort()
+                                + "/metrics");
+        try (InputStream in = metrics.toURL().openStream()) {
+            String page = new String(in.readAllBytes(), UTF_8);
+            assertTrue(
+                    page.contains(
+                            "carillon_identity_provider_up{node=\"test\",provider=\"clients\"} 0"));
+            assertTrue(page.contains("carillon_identity_provider_keys_age_seconds{"));
+        }
+    }
+
+    @Test
+    void opaqueTokensAreIntrospectedAndCached() throws Exception {
+        startWith(
+                "auth.jwt.introspection.clientId=broker",
+                "auth.jwt.introspection.maxCacheEntries=1",
+                "auth.jwt.introspection.clientSecretFile="
+                        + Files.writeString(folder.resolve("secret"), "s"));
+        String active = "{'active':true,'sub':'ann','aud':'mqtt'";
+        provider.opaque.putAll(
+                Map.of(
+                        "a",
+                        active + "}",
+                        "b",
+                        active + "}",
+                        "expired",
+                        active + ",'exp':1}",
+                        "refresh",
+                        active + ",'token_type':'refresh_token'}",
+                        "foreign",
+                        "{'active':true,'sub':'ann'}"));
+        assertEquals(ReasonCode.SUCCESS, login("pump", device("pump")));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("pump", "mistyped"));
+        for (String token : List.of("a", "a", "b", "a")) {
+            assertEquals(ReasonCode.SUCCESS, login("any", token));
+        }
+        assertEquals(List.of("a", "b", "a"), provider.introspected);
+        for (String token : List.of("unknown", "expired", "refresh", "foreign")) {
+            assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("any", token), token);
+        }
+
+        try (UserClient ann = client("ann", "a", 0)) {
+            provider.down = true;
+            assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("any", "b"));
+            provider.introspected.clear();
+            ann.renew("replaced");
+            await().until(() -> provider.introspected.contains("replaced"));
+            assertTrue(ann.renew("b").publishes("a"));
+            provider.down = false;
+            ann.expectRenewed();
+        }
+    }
+
+    @Test
+    void aListenerCanIgnoreTheSuffixOfTheAwsSdk() throws Exception {
+        start(
+                "listeners.tcp.auth.ignoreSdkSuffix=true",
+                "listeners.plain.type=mqtt",
+                "listeners.plain.bind=127.0.0.1:0");
+        String secret = device("pump");
+        String name = "pump?SDK=Python&Version=1.5.4";
+        assertEquals(ReasonCode.SUCCESS, login("?SDK=Java&Version=1", null));
+        command("(?s).*", "access set --anonymous deny");
+        assertEquals(ReasonCode.SUCCESS, login(name, secret));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("pump&SDK=Python", secret));
+        assertEquals(
+                ReasonCode.BAD_USER_NAME_OR_PASSWORD,
+                UserClient.login(node.broker().address("plain"), name, secret));
+    }
+}

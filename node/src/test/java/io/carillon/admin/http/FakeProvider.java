@@ -1,0 +1,75 @@
+package io.carillon.admin.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.carillon.testing.TokenIssuer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** An OpenID provider whose responses the test controls. */
+final class FakeProvider implements AutoCloseable {
+    final Map<String, String> opaque = new ConcurrentHashMap<>();
+    final List<String> introspected = new CopyOnWriteArrayList<>();
+    volatile TokenIssuer signer = TokenIssuer.es256("first");
+    volatile String idToken = "";
+    volatile boolean down;
+    private final HttpServer server;
+
+    FakeProvider() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    JWTClaimsSet.Builder claims(String user) {
+        return TokenIssuer.claims(user).issuer(url());
+    }
+
+    String sign(JWTClaimsSet.Builder claims) {
+        return signer.sign(claims);
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        int status = down ? 503 : 200;
+        String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+        String json =
+                switch (exchange.getRequestURI().getPath()) {
+                    case "/keys" -> TokenIssuer.keySet(signer);
+                    case "/token" ->
+                            "{'access_token':'a','token_type':'Bearer','id_token':'"
+                                    + idToken
+                                    + "'}";
+                    case "/introspect" -> {
+                        String token = form.replaceFirst(".*token=", "");
+                        introspected.add(token);
+                        yield opaque.getOrDefault(token, "{'active':false}");
+                    }
+                    default ->
+                            ("{'issuer':'@','jwks_uri':'@/keys','token_endpoint':'@/token',"
+                                            + "'authorization_endpoint':'@/auth','introspection_endpoint':'@/introspect'}")
+                                    .replace("@", url());
+                };
+        byte[] body = json.replace('\'', '"').getBytes(UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
