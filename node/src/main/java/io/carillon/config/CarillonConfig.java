@@ -354,6 +354,11 @@ public record CarillonConfig(
             warnings.addAll(
                     ClusterKeys.warnings(get(ClusterKeys.SIZE), addresses, discovery, clusterTls));
         }
+        if (get(ClusterKeys.ENABLED) && get(MqttKeys.MAX_PACKET_SIZE) > clusterPacketBytesMax()) {
+            warnings.add(
+                    "mqtt.maxPacketSize exceeds %d MiB, above which a message can cause leader elections; lower it, or raise cluster.failureTimeout in proportion"
+                            .formatted(clusterPacketBytesMax() >> 20));
+        }
         warnings.addAll(memory.warnings());
         if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {
             warnings.add(
@@ -367,6 +372,11 @@ public record CarillonConfig(
         return !listener.bind().isLoopback()
                 && listener.access().aclFile().isEmpty()
                 && find(AclKeys.FILE).isEmpty();
+    }
+
+    /** The thread that sends heartbeats also copies each message, in one piece. */
+    private long clusterPacketBytesMax() {
+        return (64L << 20) * get(ClusterKeys.FAILURE_TIMEOUT) / 5_000;
     }
 
     /** How many shards this node holds, and so may lead, when replicas are spread evenly. */

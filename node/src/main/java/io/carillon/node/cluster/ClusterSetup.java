@@ -3,6 +3,7 @@ package io.carillon.node.cluster;
 import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.grpc.LinkTls;
@@ -78,7 +79,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 Math.max(usual.earlierBodyBytesMax(), packetBytesMax),
                 usual.windowBytes(),
                 usual.callsMax(),
-                failureTimeout(config).scale(usual.silenceMillisMax()),
+                LeaseTerms.of(failureTimeout(config)).shortened().answerMillis(),
                 usual.redialMillisMin(),
                 usual.redialMillisMax());
     }

@@ -20,7 +20,7 @@ final class TakeoverBarrier {
     /**
      * As long as a node that is out of reach may go on by its lease: this one finds that out and
      * does not agree to it any more after 3.5 s, and what it has agreed to stands for 5 s, by
-     * default.
+     * default and for a node of an older release.
      */
     private static final long MILLIS_MAX = 9_000;
 

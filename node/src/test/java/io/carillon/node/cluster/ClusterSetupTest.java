@@ -53,6 +53,20 @@ final class ClusterSetupTest {
     }
 
     @Test
+    void theLargestSafePacketGrowsWithTheFailureTimeout() throws Exception {
+        assertEquals(0, packetWarnings(setup("mqtt.maxPacketSize=64MiB")));
+        assertEquals(1, packetWarnings(setup("mqtt.maxPacketSize=65MiB")));
+        assertEquals(
+                0, packetWarnings(setup("mqtt.maxPacketSize=65MiB", "cluster.failureTimeout=6s")));
+    }
+
+    private static long packetWarnings(ClusterSetup setup) {
+        return setup.config().warnings().stream()
+                .filter(each -> each.startsWith("mqtt.maxPacketSize exceeds"))
+                .count();
+    }
+
+    @Test
     void oneKeyScalesAllTimeoutsButNoHeartbeat() throws Exception {
         SyncPolicy sync = new SyncPolicy.Always();
         assertEquals(
