@@ -1,6 +1,7 @@
 package io.carillon.net.connect;
 
 import io.carillon.admission.Admission;
+import io.carillon.admission.Principals;
 import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
@@ -297,7 +298,9 @@ public final class ConnectedStage implements Stage {
                     .execute(
                             client.id(),
                             client.attachment(),
-                            new SessionCommand.Renew(client.principal(), willWithdrawn));
+                            new SessionCommand.Renew(
+                                    Principals.ofSession(broker.access(), client.identity()),
+                                    willWithdrawn));
         } else {
             connection.close(
                     ReasonCode.MAXIMUM_CONNECT_TIME,
