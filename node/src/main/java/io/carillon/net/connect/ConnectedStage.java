@@ -55,6 +55,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Attached;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -284,7 +285,14 @@ public final class ConnectedStage implements Stage {
             boolean losesWill =
                     usersWill != null && !usersWill.isAllowed(broker.access(), identity);
             willWithdrawn |= losesWill;
-            if (losesWill || !identity.grant().groups().equals(before.grant().groups())) {
+            // Only explain and dry runs need these topics, which is not worth a reconnect.
+            boolean readsOtherTopics =
+                    broker.features().shards().atLevel3()
+                            && !Objects.equals(
+                                    identity.grant().subscribe(), before.grant().subscribe());
+            if (losesWill
+                    || readsOtherTopics
+                    || !identity.grant().groups().equals(before.grant().groups())) {
                 renewAtShard();
             }
         }
