@@ -77,8 +77,8 @@ access:
 
 # Mutual TLS (mTLS) between nodes.
 nodeTls:
-  # When to generate a certificate if none is provided: new (on first install), always or never. Nodes with and without
-  # TLS cannot communicate, so read docs/kubernetes.md#encryption-between-nodes before changing this.
+  # When to generate a certificate if none is provided: new (on first install), always or never. Turning TLS on or off
+  # takes two rollouts, so read docs/kubernetes.md#encryption-between-nodes before changing this.
   generate: new
   # Secret with tls.crt, tls.key and ca.crt. Use a CA that signs only node certificates.
   secretName: ""
@@ -238,7 +238,7 @@ containerSecurityContext: {}
 podAnnotations: {}
 podLabels: {}
 
-# Restricts the cluster ports to Carillon pods, because membership traffic is unencrypted.
+# Restricts the cluster ports to Carillon pods.
 networkPolicy:
   enabled: true
   # NetworkPolicy "from" peers allowed to reach the listeners and metrics; empty allows all.

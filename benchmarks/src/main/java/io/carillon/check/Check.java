@@ -61,6 +61,9 @@ final class Check {
     private static final int PROGRESS_SECONDS = 5;
     private static final int EXPIRY_SECONDS_MIN = 240;
 
+    /** How long the load runs after a rollback, and after finalizing. */
+    private static final long UPGRADE_STEP_MILLIS = 3_000;
+
     private final CheckOptions options;
     private final Path history;
 
@@ -143,7 +146,7 @@ final class Check {
         } else if (!options.noSmallQueues) {
             log("running without small queues: they need feature level 3");
         }
-        if (!options.noRevocations || smallQueues) {
+        if (!options.noRevocations || smallQueues || options.finalizes) {
             accessAdmin = new AccessAdmin(options.work);
             settings.addAll(accessAdmin.settings());
         }
@@ -381,6 +384,7 @@ final class Check {
             Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
                 nemesis.runUntil(until);
+                finalizeUpgrade(nemesis);
             } catch (HarnessException e) {
                 String why = String.valueOf(e.getMessage());
                 log(why);
@@ -391,6 +395,16 @@ final class Check {
             }
         }
         TimeUnit.NANOSECONDS.sleep(until - context.nanos());
+    }
+
+    private void finalizeUpgrade(Nemesis nemesis) throws InterruptedException {
+        if (options.finalizes && own != null && accessAdmin != null) {
+            nemesis.rollBackAndForth(0, UPGRADE_STEP_MILLIS);
+            log(
+                    "finalized at feature level "
+                            + accessAdmin.finalizeUpgrade(own.node(0).mqtt().getAddress()));
+            TimeUnit.MILLISECONDS.sleep(UPGRADE_STEP_MILLIS);
+        }
     }
 
     /** Brings back the nodes that a failed fault left down, so that the run can still drain. */

@@ -157,6 +157,11 @@ final class CheckOptions {
     @Nullable Path otherProgram;
 
     @Option(
+            names = "--finalize",
+            description = "after the upgrade, rolls a node back, upgrades it again, and finalizes")
+    boolean finalizes;
+
+    @Option(
             names = "--work",
             paramLabel = "FOLDER",
             description = "directory for data, logs and the history (target/check)")
@@ -235,6 +240,9 @@ final class CheckOptions {
         require(
                 !network || !faults.contains(FaultKind.LATENCY),
                 "latency cannot be combined with --network: its proxies would bypass the partitions");
+        require(
+                !finalizes || faults.contains(FaultKind.UPGRADE),
+                "--finalize needs --upgrade-to and the fault upgrade");
         require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Release;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,8 +17,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Under load the nodes of a cluster are upgraded one after the other, from a release to today's
- * build, and all promises are kept.
+ * A rolling upgrade from the last release with TLS, a rollback and finalizing keep all promises
+ * under load.
  */
 @Tag("programs")
 @Execution(ExecutionMode.CONCURRENT)
@@ -37,6 +40,8 @@ final class UpgradeIT {
                 CheckProgram.run(
                         folder,
                         OPTIONS
+                                + tls()
+                                + " --finalize"
                                 + " --carillon "
                                 + released
                                 + " --upgrade-to "
@@ -47,5 +52,26 @@ final class UpgradeIT {
             String upgraded = "node-" + node + " gets the other program";
             assertTrue(ended.output().contains(upgraded), upgraded);
         }
+        assertTrue(ended.output().contains("finalized at feature level 3"), ended.output());
+    }
+
+    private String tls() throws Exception {
+        X509Bundle ca =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=nodes")
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned();
+        X509Bundle node = new CertificateBuilder().ecp256().subject("CN=node").buildIssuedBy(ca);
+        return tlsFile("authority", ca.getCertificatePEM())
+                + tlsFile("certificate", node.getCertificatePEM())
+                + tlsFile("privateKey", node.getPrivateKeyPEM());
+    }
+
+    private String tlsFile(String key, String pem) throws Exception {
+        return " --set cluster.tls."
+                + key
+                + "="
+                + Files.writeString(folder.resolve(key + ".pem"), pem);
     }
 }

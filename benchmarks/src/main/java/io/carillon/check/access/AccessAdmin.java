@@ -3,6 +3,8 @@ package io.carillon.check.access;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.v1.AclRule;
 import io.carillon.api.v1.AclServiceGrpc;
+import io.carillon.api.v1.ClusterServiceGrpc;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.PutUserRequest;
 import io.carillon.api.v1.RemoveUserRequest;
@@ -33,6 +35,7 @@ import java.util.function.Function;
 public final class AccessAdmin {
     private static final int PORT = 9883;
     private static final int TIMEOUT_SECONDS = 8;
+    private static final int FINALIZE_SECONDS = 60;
     private static final AclRule ALLOW =
             AclRule.newBuilder().setAllow("publish").addTopics(Grant.TOPIC).build();
     private static final AclRule DENY =
@@ -56,6 +59,18 @@ public final class AccessAdmin {
                 "admin.allowPlaintext=true",
                 // A rate-limited login would look like a revoked one.
                 "auth.passwords.failuresMax=1000000");
+    }
+
+    /** Finalizes an upgrade, and returns the new feature level. */
+    public int finalizeUpgrade(InetAddress node) {
+        return call(
+                        node,
+                        channel ->
+                                ClusterServiceGrpc.newBlockingStub(channel)
+                                        .withDeadlineAfter(FINALIZE_SECONDS, TimeUnit.SECONDS)
+                                        .finalizeUpgrade(
+                                                FinalizeUpgradeRequest.getDefaultInstance()))
+                .getFeatureLevel();
     }
 
     Grant grant(InetAddress node, String user, Revocation kind) {

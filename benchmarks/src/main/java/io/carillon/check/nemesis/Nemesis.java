@@ -58,6 +58,15 @@ public final class Nemesis {
         }
     }
 
+    /** Restarts an upgraded node with its former program, and then upgrades it again. */
+    public void rollBackAndForth(int node, long mixedMillis) throws InterruptedException {
+        List<ScheduledFault> exchange =
+                List.of(new ScheduledFault(0, FaultKind.UPGRADE, new Fault.Upgrade(node)));
+        inflict(exchange);
+        TimeUnit.MILLISECONDS.sleep(mixedMillis);
+        inflict(exchange);
+    }
+
     /** How many there were. */
     public int faults() {
         return faults;

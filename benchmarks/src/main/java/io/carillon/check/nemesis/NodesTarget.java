@@ -10,7 +10,9 @@ import io.carillon.testing.cluster.Lan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies faults to the nodes that this program has started. */
@@ -22,6 +24,7 @@ public final class NodesTarget implements FaultTarget {
     private final List<Host> spares;
     private final Brokers brokers;
     private final @Nullable Path otherProgram;
+    private final Map<Integer, Path> formerPrograms = new ConcurrentHashMap<>();
 
     /**
      * Those nodes.
@@ -150,7 +153,8 @@ public final class NodesTarget implements FaultTarget {
         if (otherProgram == null) {
             throw new HarnessException("there is no other program for " + nodes);
         }
-        node(node).exchangeProgram(otherProgram);
+        Path former = formerPrograms.put(node, node(node).program());
+        node(node).exchangeProgram(former == null ? otherProgram : former);
     }
 
     @Override

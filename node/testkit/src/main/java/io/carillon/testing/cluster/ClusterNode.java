@@ -146,6 +146,10 @@ public final class ClusterNode implements AutoCloseable {
         settings.addAll(more);
     }
 
+    public Path program() {
+        return launcher.program();
+    }
+
     /** Uses another distribution's {@code bin/carillon} from the next start on. */
     public void exchangeProgram(Path program) {
         launcher = new Launcher(program, launcher.log(), launcher.javaOptions());
