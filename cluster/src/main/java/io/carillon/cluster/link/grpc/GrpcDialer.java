@@ -1,6 +1,5 @@
 package io.carillon.cluster.link.grpc;
 
-import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.Loop;
 import io.grpc.ManagedChannel;
@@ -16,16 +15,13 @@ final class GrpcDialer implements PeerConnection.Dialer {
     /** Below the kernel's shortest connect timeout, which is a {@link ConnectException} too. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
-    private final IoLoop io;
     private final Loop loop;
     private final Channels channels;
-    private final LinkSettings settings;
 
-    GrpcDialer(IoLoop io, Loop loop, Channels channels, LinkSettings settings) {
-        this.io = io;
+    GrpcDialer(Loop loop, Channels channels) {
+
         this.loop = loop;
         this.channels = channels;
-        this.settings = settings;
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class GrpcLinks implements AutoCloseable {
         this.links =
                 new PeerLinks(
                         loop,
-                        new GrpcDialer(io, loop, channels, settings),
+                        new GrpcDialer(loop, channels),
                         self,
                         settings,
                         handler,
