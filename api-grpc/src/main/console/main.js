@@ -2,7 +2,9 @@
 /** @import { Calls } from 'carillon' */
 import { call, caller, canLogOut, logIn, logOut, may } from './api.js';
 import { acl } from './pages/acl.js';
+import { audit } from './pages/audit.js';
 import { bans } from './pages/bans.js';
+import { changes } from './pages/changes.js';
 import { client } from './pages/client.js';
 import { clients } from './pages/clients.js';
 import { connector } from './pages/connector.js';
@@ -10,8 +12,10 @@ import { deadLetters } from './pages/dead-letters.js';
 import { delayed } from './pages/delayed.js';
 import { explain } from './pages/explain.js';
 import { groups } from './pages/groups.js';
+import { listeners } from './pages/listeners.js';
 import { login } from './pages/login.js';
 import { overview } from './pages/overview.js';
+import { revocations } from './pages/revocations.js';
 import { sinks } from './pages/sinks.js';
 import { tokens } from './pages/tokens.js';
 import { topics } from './pages/topics.js';
@@ -19,6 +23,7 @@ import { trace } from './pages/trace.js';
 import { userImport } from './pages/user-import.js';
 import { users } from './pages/users.js';
 import { workQueues } from './pages/work-queues.js';
+import { ask } from './parts/dialog.js';
 import { html, render } from './toolkit.js';
 import { View } from './view.js';
 
@@ -47,10 +52,14 @@ const PAGES = [
   { path: 'bridge', title: 'Bridge', open: (view) => connector(view, 'Bridge'), below: 'sinks' },
   { path: 'users', title: 'Users', open: users },
   { path: 'groups', title: 'Groups', open: groups, below: 'users' },
+  { path: 'revocations', title: 'Revoked users', open: revocations, below: 'users' },
+  { path: 'changes', title: 'Undo changes', open: changes, needs: 'HistoryService/ListChanges', below: 'users' },
   { path: 'user-import', title: 'Import users', open: userImport, needs: 'UserService/ImportUsers', below: 'users' },
   { path: 'acl', title: 'ACL', open: acl },
   { path: 'bans', title: 'Bans', open: bans },
   { path: 'tokens', title: 'Tokens', open: tokens, needs: 'TokenService/ListTokens' },
+  { path: 'listeners', title: 'Listeners', open: listeners },
+  { path: 'audit', title: 'Audit', open: audit, needs: 'InspectionService/ListAuditEvents' },
 ];
 
 const THEME = 'carillon.theme';
@@ -79,6 +88,20 @@ function leave() {
   navigate();
 }
 
+const mayLeave = async () =>
+  !shown?.hasUnsaved() || ask('Discard', 'This page has unsaved changes. Discard them?', [], async () => true);
+
+/** @param {HashChangeEvent} event */
+async function addressChanged({ oldURL, newURL }) {
+  if (shown?.hasUnsaved()) {
+    // The event can't be cancelled, so the address is put back until the user decides.
+    history.replaceState(null, '', oldURL);
+    if (!(await mayLeave())) return;
+    history.replaceState(null, '', newURL);
+  }
+  navigate();
+}
+
 function switchTheme() {
   const root = document.documentElement;
   const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
@@ -104,7 +127,7 @@ function frame(pages, page, view) {
       <div class="row">
         ${caller ? html`<span class="quiet"><bdi>${caller.name}</bdi> (${caller.role})</span>` : ''}
         <button type="button" @click=${switchTheme}>Theme</button>
-        ${caller && canLogOut() ? html`<button type="button" @click=${() => call('LoginService/LogOut').then(leave, leave)}>Log out</button>` : ''}
+        ${caller && canLogOut() ? html`<button type="button" @click=${async () => (await mayLeave()) && call('LoginService/LogOut').then(leave, leave)}>Log out</button>` : ''}
       </div>
     </header>
     <main tabindex="-1">${view.element}</main>`;
@@ -113,5 +136,6 @@ function frame(pages, page, view) {
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? '';
 // A node that is briefly unavailable must not cost the login.
 await logIn().catch((error) => error.code === 'UNAUTHENTICATED' && logOut());
-addEventListener('hashchange', navigate);
+addEventListener('hashchange', addressChanged);
+addEventListener('beforeunload', (event) => shown?.hasUnsaved() && event.preventDefault());
 navigate();

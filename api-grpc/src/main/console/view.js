@@ -8,6 +8,8 @@ let carried = '';
 
 export class View {
   element = document.createElement('div');
+  /** Whether leaving the page would lose input. */
+  hasUnsaved = () => false;
   #closed = new AbortController();
   /** @type {() => unknown} */
   #content = () => '';
@@ -138,6 +140,7 @@ export class View {
   leave(address, message) {
     if (this.signal.aborted) return;
     carried = message;
+    this.hasUnsaved = () => false;
     location.hash = address;
   }
 

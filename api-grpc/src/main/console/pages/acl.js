@@ -7,6 +7,7 @@ import { choice, field, form, QOS } from '../parts/forms.js';
 import { reviewChange } from '../parts/impact.js';
 import { heading, row, section, table } from '../parts/layout.js';
 import { RuleEditor } from '../parts/rule-editor.js';
+import { effectiveState, inheritedRules } from '../parts/user-access.js';
 import { html } from '../toolkit.js';
 
 const PUT = 'AclService/PutAcl';
@@ -20,14 +21,21 @@ export function acl(view) {
   let settings;
   /** @type {Acl | undefined} */
   let stored;
+  /** @type {Awaited<ReturnType<typeof inheritedRules>> | undefined} */
+  let inherited;
+  /** @type {unknown} */
+  let state;
   let editor = new RuleEditor(view, global, []);
+
+  view.hasUnsaved = () => editor.isChanged();
 
   async function loadRules() {
     stored = await call('AclService/GetAcl', owner);
     editor = new RuleEditor(view, global, stored.rules);
   }
   async function save() {
-    const request = { ...owner, rules: editor.rules(), ifRevision: stored?.revision };
+    const named = Object.fromEntries(Object.entries(owner).filter(([, value]) => value));
+    const request = { ...named, rules: editor.rules(), ifRevision: stored?.revision };
     const saved = await reviewChange(
       'Save these rules?',
       (dryRun) => call(PUT, { ...request, dryRun }),
@@ -44,16 +52,19 @@ export function acl(view) {
     ${row(
       view.button('Add rule', PUT, async () => editor.add()),
       view.button('Dry run and save', PUT, save),
+      editor.isChanged() ? badge('warn', 'unsaved changes') : '',
     )}`;
   const check = checker(view, owner);
 
   view.show(() => [
     heading(
       global ? 'Access control' : html`ACL of ${owner.user ? 'user' : 'group'} ${name(owner.user || owner.group)}`,
+      state,
     ),
     global && settings ? section('Defaults', defaults(view, settings)) : '',
     stored && section(global ? 'Global rules' : 'Rules', rules()),
-    stored?.files.map(({ path, ruleCount, rules }) =>
+    inherited && section('Inherited rules', inherited.rules),
+    (inherited ?? stored)?.files.map(({ path, ruleCount, rules }) =>
       section(
         `ACL file ${path} (read-only)`,
         html`<pre class="payload">${visible(rules.join('\n'))}</pre>
@@ -63,10 +74,11 @@ export function acl(view) {
     section('Check access', check()),
   ]);
   view.act(loadRules);
-  if (global)
-    view.poll(5000, async () => {
-      settings = await call('AclService/GetAccessSettings');
-    });
+  view.poll(5000, async () => {
+    if (global) settings = await call('AclService/GetAccessSettings');
+    else inherited = await inheritedRules(owner.user);
+    if (owner.user) state = await effectiveState(owner.user);
+  });
 }
 
 /**

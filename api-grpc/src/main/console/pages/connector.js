@@ -4,9 +4,10 @@
 
 import { call, may } from '../api.js';
 import { ask } from '../parts/dialog.js';
-import { name } from '../parts/format.js';
-import { checkbox, choice, field, valuesOf } from '../parts/forms.js';
+import { name, visible } from '../parts/format.js';
+import { checkbox, choice, field, inputOf, valuesOf } from '../parts/forms.js';
 import { heading, row } from '../parts/layout.js';
+import { grouped } from '../parts/setting-labels.js';
 import { readSettings, settingAt, settingField } from '../parts/settings.js';
 import { html } from '../toolkit.js';
 
@@ -18,21 +19,6 @@ const KINDS = /** @type {const} */ ({
   WorkQueue: { title: 'Work queue', keys: 'workQueueKeys', list: '#/work-queues' },
 });
 const TARGETS = { PostgreSQL: 'postgres', Kafka: 'kafka', HTTP: 'http' };
-/** Always shown; other keys are under "Advanced" unless they are set. */
-const BASIC = [
-  'filter',
-  'strategy',
-  'remotes',
-  'topics',
-  'postgres.url',
-  'postgres.table',
-  'kafka.servers',
-  'kafka.topic',
-  'http.url',
-  'user',
-  'userName',
-  'password',
-];
 
 /**
  * @param {View} view
@@ -46,6 +32,8 @@ export function connector(view, kind) {
     const keys = await call('ConnectorService/ListConnectorKeys');
     const stored = id ? await call(`ConnectorService/Get${kind}`, { name: id }) : undefined;
     view.show(editor(view, kind, keys[KINDS[kind].keys], stored));
+    const saved = inputOf(view.element);
+    view.hasUnsaved = () => inputOf(view.element) !== saved;
   });
 }
 
@@ -60,11 +48,7 @@ function editor(view, kind, keys, stored) {
   const editable = may(`ConnectorService/Put${kind}`) && !stored?.readOnly;
   const isSet = (path = '') => settingAt(stored?.config, path) !== undefined;
   let target = Object.values(TARGETS).find(isSet) ?? 'postgres';
-  const basic = new Set([
-    ...BASIC.flatMap((path) => keys.filter((key) => key.path === path)),
-    ...keys.filter((key) => isSet(key.path)),
-  ]);
-  const advanced = keys.filter((key) => !basic.has(key));
+
   const values = () => valuesOf(/** @type {HTMLFormElement} */ (view.element.querySelector('form')));
   const draft = () => ({
     name: stored?.name ?? values()('name'),
@@ -75,10 +59,11 @@ function editor(view, kind, keys, stored) {
   function save(event) {
     event.preventDefault();
     view.act(async () => {
-      const { pendingNodes } = await call(`ConnectorService/Put${kind}`, {
-        ...draft(),
-        ifRevision: stored?.revision ?? '0',
-      });
+      const request = { ...draft(), ifRevision: stored?.revision ?? '0' };
+      const warnings = stored ? (await call(`ConnectorService/Put${kind}`, { ...request, dryRun: true })).warnings : [];
+      const notices = warnings.map((each) => html`<p class="notice warn">${visible(each)}</p>`);
+      if (warnings.length && !(await ask('Save anyway', notices, [], async () => true))) return;
+      const { pendingNodes } = await call(`ConnectorService/Put${kind}`, request);
       view.leave(
         list,
         `${title} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`,
@@ -104,10 +89,17 @@ function editor(view, kind, keys, stored) {
     view.draw();
   }
   /** @param {ConnectorKey} key */
-  const input = (key) =>
-    Object.values(TARGETS).some((each) => each !== target && key.path.startsWith(`${each}.`))
-      ? ''
-      : settingField(key, stored?.config);
+  const applies = (key) => !Object.values(TARGETS).some((each) => each !== target && key.path.startsWith(`${each}.`));
+  // Hidden fields and groups keep their places, so that changing the target keeps the other input.
+  const groups = () =>
+    grouped(keys).map((group) =>
+      group.keys.some(applies)
+        ? html`<details class="group" ?open=${group.open || group.keys.some((key) => isSet(key.path))}>
+            <summary>${group.title}</summary>
+            <div class="settings">${group.keys.map((key) => (applies(key) ? settingField(key, stored?.config) : ''))}</div>
+          </details>`
+        : '',
+    );
   const buttons = row(
     html`<button class="primary">Save</button>`,
     kind === 'WorkQueue'
@@ -125,9 +117,8 @@ function editor(view, kind, keys, stored) {
           <div class="settings">
             ${stored ? '' : html`<div>${field('Name', 'name', { required: true })}</div>`}
             ${kind === 'Sink' ? html`<div @change=${retarget}>${choice('Target', 'target', TARGETS, target)}</div>` : ''}
-            ${[...basic].map(input)}
           </div>
-          <details><summary>Advanced</summary><div class="settings">${advanced.map(input)}</div></details>
+          ${groups()}
         </fieldset>
         ${editable ? buttons : ''}
       </form>
@@ -146,8 +137,11 @@ export async function testConnector(kind, definition) {
   const result =
     kind === 'Bridge'
       ? await call('ConnectorService/CheckBridge', definition)
-      : await ask('Send', 'Write one test message to the target, bypassing the queue?', message, (get) =>
-          call('ConnectorService/CheckSink', { ...definition, topic: get('topic'), payload: get('payload') }),
+      : await ask(
+          'Send',
+          'Send one test message? PostgreSQL and Kafka roll it back; an HTTP target receives it.',
+          message,
+          (get) => call('ConnectorService/CheckSink', { ...definition, topic: get('topic'), payload: get('payload') }),
         );
   return result && `Test succeeded in ${result.millis} ms: ${result.answer}`;
 }

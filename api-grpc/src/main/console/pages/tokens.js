@@ -26,7 +26,10 @@ export function tokens(view) {
     Role: (each) => html`${each.role}${each.user ? html` as ${name(each.user)}` : ''}`,
     Description: (each) => visible(each.description),
     Created: (each) => html`${ago(each.created)} by ${visible(each.createdBy)}`,
-    Expires: (each) => (each.expired ? badge('bad', 'expired') : expiry(each.expires)),
+    Expires: (each) => {
+      if (each.invalidated) return [badge('bad', 'invalid'), ' ', visible(each.invalidated)];
+      return each.expired ? badge('bad', 'expired') : expiry(each.expires);
+    },
     Actions: (each) =>
       row(
         view.button('Edit', 'TokenService/PutToken', () => edit(each)),

@@ -6,7 +6,16 @@ import { address, badge, expiry, name, rulesLink, visible } from '../parts/forma
 import { choice, field, form, pattern } from '../parts/forms.js';
 import { heading, missing, row, table } from '../parts/layout.js';
 import { Pager } from '../parts/pager.js';
-import { addUser, deleteUser, editUser, rotatePassword, toggleUser } from '../parts/user-actions.js';
+import { effectiveState } from '../parts/user-access.js';
+import {
+  addUser,
+  deleteUser,
+  editUser,
+  reinstateUser,
+  revokeUser,
+  rotatePassword,
+  toggleUser,
+} from '../parts/user-actions.js';
 import { html } from '../toolkit.js';
 
 /** @param {View} view */
@@ -17,15 +26,29 @@ export function users(view) {
     group: view.param('group'),
     disabled: state ? state === 'disabled' : undefined,
   };
+  /** @type {WeakMap<User, unknown>} */
+  const states = new WeakMap();
   const pager = new Pager(
     view,
-    (paging) => call('UserService/ListUsers', { ...filter, ...paging }),
+    async (paging) => {
+      const page = await call('UserService/ListUsers', { ...filter, ...paging });
+      for (const user of page.users) loadState(user);
+      return page;
+    },
     (page) => page.users,
   );
+  /** @param {User} user */
+  async function loadState(user) {
+    states.set(
+      user,
+      user.disabled ? badge('bad', 'disabled') : await effectiveState(user.name).catch(() => badge('warn', 'unknown')),
+    );
+    view.draw();
+  }
   const fields = [
     field('User', 'name', { value: view.param('name'), hint: 'substring, or sensor-*' }),
     field('Group', 'group', { value: filter.group }),
-    choice('State', 'state', { any: '', enabled: 'enabled', disabled: 'disabled' }, state),
+    choice('Account', 'state', { any: '', 'not disabled': 'enabled', disabled: 'disabled' }, state),
   ];
   const search = form('Search', fields, (get) => {
     const next = address('users', { name: get('name'), group: get('group'), state: get('state') });
@@ -38,13 +61,16 @@ export function users(view) {
       view.button('Edit', 'UserService/UpdateUser', () => editUser(user)),
       view.button('Rotate', 'UserService/RotatePassword', () => rotatePassword(user)),
       view.button(user.disabled ? 'Enable' : 'Disable', 'UserService/UpdateUser', () => toggleUser(user)),
+      user.revocation
+        ? view.button('Reinstate', 'RevocationService/ReinstateUser', () => reinstateUser(user.name))
+        : view.button('Revoke', 'RevocationService/RevokeUser', () => revokeUser(user.name)),
       view.button('Delete', 'UserService/RemoveUser', () => deleteUser(user)),
     );
   /** @type {Record<string, (user: User) => unknown>} */
   const columns = {
     User: (each) =>
       html`<a href=${address('clients', { user: each.name })} title="Show its clients">${name(each.name)}</a>`,
-    State: (each) => (each.disabled ? badge('bad', 'disabled') : badge('good', 'enabled')),
+    State: (each) => states.get(each) ?? badge('quiet', 'checking'),
     Credentials: describeCredentials,
     Groups: (each) =>
       row(...each.groups.map((group) => html`<a href=${address('acl', { group })}>${visible(group)}</a>`)),
@@ -55,6 +81,8 @@ export function users(view) {
   const title = heading(
     'Users',
     html`<a class="button" href="#/groups">Groups</a>`,
+    html`<a class="button" href="#/revocations">Revoked users</a>`,
+    may('HistoryService/ListChanges') ? html`<a class="button" href="#/changes">Undo changes</a>` : '',
     may('UserService/ImportUsers') ? html`<a class="button" href="#/user-import">Import</a>` : '',
     view.button('Add user', 'UserService/CreateUser', addUser),
   );

@@ -19,7 +19,7 @@ export function bytes(n) {
 }
 
 /** @param {number} seconds */
-function span(seconds) {
+export function span(seconds) {
   if (seconds < 120) return `${Math.round(seconds)} s`;
   if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
   if (seconds < 172_800) return `${Math.round(seconds / 3600)} h`;
@@ -80,6 +80,9 @@ export const badge = (tone, word) =>
 
 /** @param {string | undefined} time */
 export const expiry = (time) => (time ? new Date(time).toLocaleString() : 'never');
+
+/** @param {string | undefined} time */
+export const dateTime = (time) => html`<time datetime=${time}>${expiry(time)}</time>`;
 
 /**
  * @param {{ user: string } | { group: string }} owner

@@ -78,6 +78,15 @@ export function valuesOf(element) {
 }
 
 /**
+ * The content of a form as text, for detecting edits. Unlike FormData, it includes disabled fields.
+ * @param {Element} element
+ */
+export const inputOf = (element) =>
+  JSON.stringify(
+    [...element.querySelectorAll('input, select, textarea')].map((each) => [Object(each).value, Object(each).checked]),
+  );
+
+/**
  * @param {string} text
  * @param {string} separator
  */

@@ -11,8 +11,11 @@ import { missing, table } from './layout.js';
  * @param {string} message
  * @param {Change} change
  */
-export const committed = (message, { laggingNodes }) =>
-  laggingNodes.length ? `${message} Not yet applied on ${laggingNodes.join(', ')}.` : message;
+export const committed = (message, { laggingNodes, warnings = [] }) =>
+  [
+    laggingNodes.length ? `${message} Not yet applied on ${laggingNodes.join(', ')}.` : message,
+    ...warnings.map((each) => `Warning: ${visible(each)}.`),
+  ].join(' ');
 
 /**
  * Shows the result of a dry run, and makes the change if the user confirms it.

@@ -2,7 +2,7 @@
 /** @import { AclRule, Given } from 'carillon' */
 /** @import { View } from '../view.js' */
 import { html, render } from '../toolkit.js';
-import { checkbox, choice, QOS, textArea, valuesOf } from './forms.js';
+import { checkbox, choice, inputOf, QOS, textArea, valuesOf } from './forms.js';
 
 const ACTIONS = { 'publish and subscribe': 'all', publish: 'publish', subscribe: 'subscribe' };
 
@@ -14,6 +14,7 @@ export class RuleEditor {
   forms = [];
   #view;
   #global;
+  #saved;
 
   /**
    * @param {View} view
@@ -24,6 +25,15 @@ export class RuleEditor {
     this.#view = view;
     this.#global = global;
     for (const rule of rules) this.add(rule);
+    this.#saved = this.#input();
+  }
+
+  #input() {
+    return JSON.stringify(this.forms.map(inputOf));
+  }
+
+  isChanged() {
+    return this.#input() !== this.#saved;
   }
 
   /** @param {AclRule} [rule] */
@@ -31,6 +41,7 @@ export class RuleEditor {
     const element = document.createElement('form');
     element.className = 'row rule';
     element.addEventListener('submit', (event) => event.preventDefault());
+    element.addEventListener('input', () => this.#view.draw());
     const remove = async () => {
       this.forms = this.forms.filter((each) => each !== element);
     };

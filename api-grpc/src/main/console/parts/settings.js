@@ -3,6 +3,7 @@
 /** @import { Values } from './forms.js' */
 import { html } from '../toolkit.js';
 import { choice, field, items, textArea } from './forms.js';
+import { labelOf } from './setting-labels.js';
 
 /** @type {Record<string, string>} */
 const FORMATS = { LIST: 'One per line.', MAP: 'One NAME=VALUE per line.', FILE: 'A file in admin.connectorFilesDir.' };
@@ -30,6 +31,7 @@ function toText(value) {
  */
 export function settingField(key, config) {
   const { path, shape } = key;
+  const label = labelOf(path);
   const value = toText(settingAt(config, path));
   const example = shape === 'LIST' || shape === 'MAP' ? key.example.replaceAll(', ', '\n') : key.example;
   const hint = key.defaultValue ? `default: ${key.defaultValue}` : key.secret ? '' : `e.g. ${example}`;
@@ -39,12 +41,12 @@ export function settingField(key, config) {
     ...[...choices, value].filter(Boolean).map((each) => [each, each]),
   ]);
   const input = choices.length
-    ? choice(path, path, options, value)
+    ? choice(label, path, options, value)
     : shape === 'LIST' || shape === 'MAP' || value.includes('\n')
-      ? textArea(path, path, { value, hint })
-      : field(path, path, { value, hint, ...(key.secret && { type: 'password', complete: 'new-password' }) });
+      ? textArea(label, path, { value, hint })
+      : field(label, path, { value, hint, ...(key.secret && { type: 'password', complete: 'new-password' }) });
   const help = key.secret ? 'Write-only: it cannot be read back' : key.help;
-  return html`<div>${input}<p class="quiet">${help}. ${FORMATS[shape]}</p></div>`;
+  return html`<div>${input}<p class="quiet">${help}. ${FORMATS[shape]} <code>${path}</code></p></div>`;
 }
 
 /**
@@ -73,7 +75,7 @@ function parse({ path, shape, secret }, text) {
   return Object.fromEntries(
     items(text, '\n').map((line) => {
       const pair = /^(.+?)\s*=\s*(.*)$/.exec(line);
-      if (!pair) throw new Error(`${path} needs NAME=VALUE on each line, not "${line}"`);
+      if (!pair) throw new Error(`${labelOf(path)} needs NAME=VALUE on each line, not "${line}"`);
       return pair.slice(1);
     }),
   );

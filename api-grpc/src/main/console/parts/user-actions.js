@@ -96,6 +96,32 @@ export async function toggleUser(user) {
     : reviewChange(html`Disable ${name(user.name)}?`, update, 'User disabled.');
 }
 
+/** @param {string} [user] asked for if absent: users of certificates and JWTs need not be stored */
+export function revokeUser(user) {
+  const fields = [
+    user ? '' : field('User', 'name', { required: true }),
+    field('Reason', 'reason'),
+    checkbox('Also delete its sessions and queued messages', 'sessions'),
+    checkbox('Also delete its retained messages', 'retained'),
+  ];
+  const question = html`Lock out ${user ? name(user) : 'a user'}, however it authenticates? Its API tokens, wills and delayed messages are lost permanently.`;
+  return ask('Revoke', question, fields, async (get) => {
+    const request = {
+      name: user ?? get('name'),
+      reason: get('reason'),
+      deleteSessions: !!get('sessions'),
+      deleteRetained: !!get('retained'),
+    };
+    return committed('User revoked.', await call('RevocationService/RevokeUser', request, 300_000));
+  });
+}
+
+/** @param {string} user */
+export const reinstateUser = (user) =>
+  ask('Reinstate', html`Accept the password, certificates and JWTs of ${name(user)} again?`, [], async () =>
+    committed('User reinstated.', await call('RevocationService/ReinstateUser', { name: user })),
+  );
+
 /** @param {User} user */
 export const deleteUser = (user) =>
   ask('Delete', html`Delete ${name(user.name)} and disconnect its clients on all nodes?`, [], async () => {

@@ -31,9 +31,9 @@ test('a new user secures the broker, and adds a device and a PostgreSQL sink', a
   await follow(tab, 'Add sink');
   await fill(tab, {
     Name: 'history',
-    topics: 'devices/#',
-    'postgres.url': process.env.POSTGRES_URL,
-    password: process.env.POSTGRES_PASSWORD,
+    Topics: 'devices/#',
+    'Database URL': process.env.POSTGRES_URL,
+    Password: process.env.POSTGRES_PASSWORD,
   });
   await press(tab, 'Test');
   await confirm(tab, 'Send');

@@ -101,6 +101,80 @@ export function managementTests(plant, open) {
     ]);
   });
 
+  test('a ban and a disabled group lock a user out, and its inherited rules are listed', async () => {
+    await plant.call('GroupService/PutGroup', {
+      name: 'night',
+      disabled: true,
+      rules: [{ deny: 'publish', topics: ['doors/#'] }],
+    });
+    await plant.call('UserService/CreateUser', { name: 'guard-1', groups: ['night', 'not-stored'] });
+    await plant.call('UserService/CreateUser', { name: 'guard-2' });
+    await plant.call('BanService/AddBan', { ban: { kind: 'USER', value: 'guard-2', reason: 'lost badge' } });
+    const tab = await open('users?name=guard', { role: 'read' });
+    await sees(rowOf(tab, 'guard-1'), 'locked out');
+    await sees(rowOf(tab, 'guard-2'), 'lost badge');
+    await follow(rowOf(tab, 'guard-1'), '0 rules');
+    await sees(rowOf(tab, 'doors/#'), 'group night');
+    await assertAccessible(tab);
+    await plant.call('BanService/LiftBan', { kind: 'USER', value: 'guard-2' });
+  });
+
+  test('a user is revoked and reinstated', async () => {
+    const { secret } = await plant.call('UserService/CreateUser', { name: 'stolen', generateSecret: true });
+    const disconnected = closed(await connect('stolen', secret));
+    const tab = await open('users?name=stolen');
+    await press(tab, 'Revoke');
+    await confirm(tab, 'Revoke', { Reason: MARKUP });
+    await disconnected;
+    await sees(rowOf(tab, 'stolen'), 'locked out');
+    await follow(tab, 'Revoked users');
+    await press(rowOf(tab, 'admin-token').filter({ hasText: 'stolen' }), 'Reinstate');
+    await confirm(tab, 'Reinstate');
+    await (await connect('stolen', secret)).endAsync();
+  });
+
+  test('a deleted user is restored with its secret', async () => {
+    const { secret } = await plant.call('UserService/CreateUser', { name: 'mistake', generateSecret: true });
+    await plant.call('UserService/RemoveUser', { name: 'mistake' });
+    const tab = await open('users');
+    await follow(tab, 'Undo changes');
+    await press(rowOf(tab, 'mistake').first(), 'Undo');
+    await sees(tab.getByRole('dialog'), 'users.mistake');
+    await confirm(tab, 'Undo');
+    await (await connect('mistake', secret)).endAsync();
+  });
+
+  test('unsaved rules are discarded only after a confirmation', async () => {
+    const tab = await open('acl');
+    await press(tab, 'Add rule');
+    await fill(tab, { 'Topic filters': 'draft/#' });
+    await follow(tab, 'Bans');
+    await press(tab, 'Cancel');
+    assert.match(tab.url(), /acl$/);
+    assert.equal(await tab.getByLabel('Topic filters').inputValue(), 'draft/#');
+    await follow(tab, 'Bans');
+    await confirm(tab, 'Discard');
+    await tab.getByRole('heading', { name: 'Bans', exact: true }).waitFor();
+  });
+
+  test('the audit log shows changes and refusals of other nodes, without secrets', async () => {
+    await plant.call('UserService/CreateUser', { name: 'audited', password: 'never shown', description: MARKUP });
+    await fetch(`${plant.url}/api/v1/users`, { headers: { authorization: 'Bearer wrong' } });
+    const tab = await open('audit?search=audited', { url: plant.nodes[1].url });
+    await sees(rowOf(tab, 'CreateUser'), 'admin-token');
+    assert.ok(!(await tab.content()).includes('never shown'));
+    await fill(tab, { Text: '', Show: ['refused calls'] });
+    await press(tab, 'Search');
+    await sees(tab, 'unauthenticated');
+  });
+
+  test('a reader sees listeners and a certificate that expires soon', async () => {
+    const tab = await open('listeners', { role: 'read' });
+    await sees(rowOf(tab, 'CN=broker.example'), 'expires in 9 days');
+    await sees(rowOf(tab, 'CN=broker.example'), 'n1, n2, n3');
+    assert.equal(await rowOf(tab, 'encrypted').count(), 3);
+  });
+
   test('a publish token is shown once, edited and revoked', async () => {
     const tab = await open('tokens');
     await press(tab, 'Create token');
@@ -134,13 +208,13 @@ export function managementTests(plant, open) {
   test('a work queue is created, edited and deleted', async () => {
     const tab = await open('work-queues');
     await follow(tab, 'Add work queue');
-    await fill(tab, { Name: 'thumbs', filter: 'a/#/b' });
+    await fill(tab, { Name: 'thumbs', 'Topic filter': 'a/#/b' });
     await press(tab, 'Save');
     await sees(tab.getByRole('alert'), 'a/#/b');
-    await fill(tab, { filter: 'photos/#' });
+    await fill(tab, { 'Topic filter': 'photos/#' });
     await press(tab, 'Save');
     await follow(tab, 'thumbs');
-    await fill(tab, { strategy: ['sticky-topic'] });
+    await fill(tab, { 'Dispatch strategy': ['sticky-topic'] });
     await press(tab, 'Save');
     await sees(rowOf(tab, '$share/thumbs/photos/#'), 'sticky-topic');
     await follow(tab, 'thumbs');
@@ -154,18 +228,18 @@ export function managementTests(plant, open) {
     await fill(tab, {
       Name: 'hook',
       Target: ['http'],
-      topics: 'a/#/b',
-      password: 'hidden',
-      'http.url': plant.target.url,
+      Topics: 'a/#/b',
+      Password: 'hidden',
+      URL: plant.target.url,
     });
     await press(tab, 'Save');
     await sees(tab.getByRole('alert'), 'a/#/b');
-    await tab.getByText('Advanced').click();
-    await fill(tab, { topics: 'hook/a\nhook/b', 'http.headers': 'X-Plant=a=b' });
+    await tab.getByText('Message format').click();
+    await fill(tab, { Topics: 'hook/a\nhook/b', 'Request headers': 'X-Plant=a=b' });
     await press(tab, 'Save');
     await follow(tab, 'hook');
     assert.equal(await tab.locator('[name=password]').inputValue(), '****');
-    await fill(tab, { topics: 'hook/#' });
+    await fill(tab, { Topics: 'hook/#' });
     await press(tab, 'Save');
     await press(rowOf(tab, 'hook'), 'Test');
     await confirm(tab, 'Send');
@@ -173,7 +247,11 @@ export function managementTests(plant, open) {
     assert.equal(plant.target.headers['x-plant'], 'a=b');
 
     await follow(tab, 'Add bridge');
-    await fill(tab, { Name: 'edge', remotes: `${plant.host}:${plant.nodes[1].port}`, topics: 'edge/# out 1 "" far/' });
+    await fill(tab, {
+      Name: 'edge',
+      'Remote brokers': `${plant.host}:${plant.nodes[1].port}`,
+      Topics: 'edge/# out 1 "" far/',
+    });
     await press(tab, 'Test');
     await sees(tab, 'Test succeeded');
     await press(tab, 'Save');

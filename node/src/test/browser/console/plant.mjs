@@ -1,5 +1,5 @@
 // Three nodes of the built distribution with log-ins, a sink and a bridge, and a browser beside them.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createHash, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -37,6 +37,9 @@ export class Plant {
     writeFileSync(join(this.folder, 'tokens'), ROLES.map((role) => `${role}-token ${role} ${digest(role)}\n`).join(''));
     writeFileSync(join(this.folder, 'users'), '');
     this.target.url = `http://${this.host}:${this.#service.address().port}/alarms`;
+    const request =
+      'req -x509 -newkey rsa:2048 -nodes -days 9 -subj /CN=broker.example -addext subjectAltName=DNS:broker.example';
+    execFileSync('openssl', `${request} -keyout tls.key -out tls.pem`.split(' '), { cwd: this.folder, stdio: 'pipe' });
     const settings = [
       `admin.tokens=${join(this.folder, 'tokens')}`,
       `auth.passwords.file=${join(this.folder, 'users')}`,
@@ -48,6 +51,10 @@ export class Plant {
       'workQueues.jobs.filter=jobs/#',
       'listeners.sensors.type=mqttsn',
       `listeners.sensors.bind=${this.host}:0`,
+      'listeners.secure.type=mqtts',
+      `listeners.secure.bind=${this.host}:0`,
+      `listeners.secure.tls.certificate=${join(this.folder, 'tls.pem')}`,
+      `listeners.secure.tls.privateKey=${join(this.folder, 'tls.key')}`,
       'sinks.alarms.topics=alarms/#',
       'sinks.alarms.maxRetryDelay=1s',
       `sinks.alarms.http.url=${this.target.url}`,

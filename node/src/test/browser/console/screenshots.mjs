@@ -66,8 +66,14 @@ try {
       description: `Hall ${1 + (i % 3)}`,
       disabled: i === 4,
     });
+  await plant.call('BanService/AddBan', { ban: { kind: 'USER', value: 'press-6', reason: 'flooding' } });
   const viewport = { width: 1280, height: 640 };
-  await draw('users', 'users', 'press-6', { viewport });
+  await draw('users', 'users', 'flooding', { viewport });
+  await plant.call('GroupService/PutGroup', {
+    name: 'presses',
+    rules: [{ allow: 'publish', topics: ['plant/+/%u/#'], maxQos: 1 }],
+  });
+  await draw('user-acl', 'acl?user=press-6', 'flooding', { viewport });
   await draw('acl', 'acl', 'would lose access', {
     async prepare(tab) {
       await press(tab, 'Add rule');
@@ -75,10 +81,12 @@ try {
       await press(tab, 'Dry run and save');
     },
   });
-  await draw('sink', 'sink', 'Advanced', {
-    viewport,
-    prepare: (tab) => fill(tab, { Name: 'history', topics: 'plant/#' }),
+  await draw('sink', 'sink', 'Database URL', {
+    viewport: { width: 1280, height: 1000 },
+    prepare: (tab) => fill(tab, { Name: 'history', Topics: 'plant/#' }),
   });
+  await draw('audit', 'audit', 'CreateUser', { viewport });
+  await draw('listeners', 'listeners', 'expires in', { viewport });
 } finally {
   await plant.close();
 }

@@ -7,6 +7,7 @@ import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.storage.StorageException;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class BridgeIdentity {
     private static String load(Path dataDir) {
         Path file = dataDir.resolve(FILE);
         try {
-            return Files.exists(file) ? Files.readString(file).strip() : "";
+            return Files.exists(file) ? TextFile.read(file).strip() : "";
         } catch (IOException e) {
             throw new StorageException("cannot read " + file + "; check its permissions", e);
         }

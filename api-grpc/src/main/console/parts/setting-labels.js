@@ -1,0 +1,134 @@
+// Labels and groups for the keys of sinks, bridges and work queues, in the order of the form.
+/** @import { ConnectorKey } from 'carillon' */
+
+/** @type {{ title: string, open?: boolean, labels: Record<string, string> }[]} */
+const GROUPS = [
+  {
+    title: 'Messages',
+    open: true,
+    labels: {
+      topics: 'Topics',
+      filter: 'Topic filter',
+      strategy: 'Dispatch strategy',
+      retained: 'Start with retained messages',
+    },
+  },
+  {
+    title: 'Connection',
+    open: true,
+    labels: {
+      remotes: 'Remote brokers',
+      protocol: 'MQTT version',
+      'postgres.url': 'Database URL',
+      'postgres.table': 'Table',
+      'kafka.servers': 'Bootstrap servers',
+      'kafka.topic': 'Kafka topic',
+      'http.url': 'URL',
+      user: 'User name',
+      userName: 'User name',
+      password: 'Password or token',
+    },
+  },
+  {
+    title: 'Message format',
+    labels: {
+      'postgres.columns': 'Columns',
+      'postgres.keyColumns': 'Upsert key columns',
+      'postgres.timeZone': 'Time zone',
+      'postgres.round': 'Rounding',
+      'kafka.key': 'Record key',
+      'kafka.value': 'Record value',
+      'kafka.headers': 'Record headers',
+      'kafka.tombstones': 'Empty payloads as tombstones',
+      'kafka.compression': 'Compression',
+      'http.body': 'Request body',
+      'http.headers': 'Request headers',
+      'http.array': 'Send batches as JSON arrays',
+    },
+  },
+  {
+    title: 'Remote session',
+    labels: {
+      clientId: 'Client ID',
+      cleanStart: 'Clean start',
+      keepAlive: 'Keep-alive interval',
+      stateTopic: 'Local state topic',
+      remoteStateTopic: 'Remote state topic',
+    },
+  },
+  {
+    title: 'TLS and authentication',
+    labels: {
+      'tls.enabled': 'Use TLS',
+      'tls.verifyHost': 'Verify the host name',
+      'tls.ca': 'CA certificates',
+      'tls.certificate': 'Client certificate',
+      'tls.privateKey': 'Private key',
+      'tls.privateKeyPassword': 'Private key password',
+      passwordFile: 'Password file',
+      'kafka.sasl': 'SASL mechanism',
+      'kafka.tokenUrl': 'OAuth token URL',
+      'http.tokenHeader': 'Token header',
+    },
+  },
+  {
+    title: 'Queue limits',
+    labels: {
+      'queue.maxMessages': 'Maximum queued messages',
+      'queue.maxBytes': 'Maximum queue size',
+      maxMessages: 'Maximum queued messages',
+      maxBytes: 'Maximum queue size',
+      whenFull: 'When the queue is full',
+    },
+  },
+  {
+    title: 'Throughput and retries',
+    labels: {
+      parallel: 'Parallel queues',
+      maxInflight: 'Maximum in-flight messages',
+      'batch.maxMessages': 'Messages per batch',
+      'batch.maxBytes': 'Maximum batch size',
+      'batch.maxAge': 'Maximum batch delay',
+      timeout: 'Timeout',
+      ackTimeout: 'Acknowledgement timeout',
+      maxDeliveries: 'Delivery attempts',
+      maxRetryDelay: 'Maximum retry delay',
+    },
+  },
+  {
+    title: 'Dead letters',
+    labels: {
+      deadLetters: 'Dead-letter topic',
+      'deadLetterQueue.maxMessages': 'Maximum dead letters',
+      'deadLetterQueue.maxBytes': 'Maximum size of dead letters',
+    },
+  },
+  {
+    title: 'Kafka client',
+    labels: { 'kafka.positionsTopic': 'Positions topic', 'kafka.properties': 'Client properties' },
+  },
+];
+
+/** @type {Record<string, string>} */
+const LABELS = Object.assign({}, ...GROUPS.map((each) => each.labels));
+
+/**
+ * A key that is not listed above gets its words, such as "Max delay" for maxDelay.
+ * @param {string} path
+ */
+export const labelOf = (path) =>
+  LABELS[path] ??
+  path
+    .replace(/\.|(?=[A-Z])/g, ' ')
+    .toLowerCase()
+    .replace(/^./, (first) => first.toUpperCase());
+
+/** @param {ConnectorKey[]} keys */
+export const grouped = (keys) => [
+  ...GROUPS.map(({ title, open, labels }) => ({
+    title,
+    open,
+    keys: Object.keys(labels).flatMap((path) => keys.filter((key) => key.path === path)),
+  })),
+  { title: 'Other settings', open: false, keys: keys.filter((key) => !LABELS[key.path]) },
+];
