@@ -642,6 +642,8 @@ admin:
   #allowPlaintext: false
   # The only directory whose files API-defined sinks and bridges may use; default: connector-files in node.dataDir
   #connectorFilesDir: /etc/carillon/connector-files
+  # How long deleted users, groups and rules, and each apply, can be restored; 0 turns undo off. The shortest value of any node applies
+  #undoRetention: 7d
   http:
     # Enable the web console and the HTTP/JSON admin API
     #enabled: true
