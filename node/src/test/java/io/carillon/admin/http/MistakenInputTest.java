@@ -77,7 +77,7 @@ final class MistakenInputTest extends AccessFixture {
         }
         ctl.expect(
                 2,
-                "is empty",
+                "has no value",
                 "bridge",
                 "update",
                 "b",

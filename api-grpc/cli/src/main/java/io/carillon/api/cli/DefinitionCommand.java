@@ -1,9 +1,7 @@
 package io.carillon.api.cli;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.manifest.ManifestParser;
 import io.carillon.api.cli.manifest.Trees;
@@ -76,7 +74,6 @@ abstract class DefinitionCommand {
         PutConnectorRequest.Builder request(Carillonctl ctl, List<String> removed) {
             JsonObject config =
                     file == null ? new JsonObject() : ManifestParser.read(file, ctl.environment());
-            requireValues("", config);
             removed.forEach(key -> config.add(key, JsonNull.INSTANCE));
             values.forEach(
                     (key, value) -> {
@@ -91,22 +88,6 @@ abstract class DefinitionCommand {
         }
 
         void addSecrets(JsonObject config) {}
-
-        /** YAML reads a key without a value as null, which an update would take for a removal. */
-        private static void requireValues(String prefix, JsonObject tree) {
-            for (Map.Entry<String, JsonElement> each : tree.entrySet()) {
-                String path = prefix + each.getKey();
-                if (each.getValue() instanceof JsonObject child) {
-                    requireValues(path + ".", child);
-                } else if (each.getValue().isJsonNull()
-                        && path.matches("(?i).*(tls|sasl|password|secret|token|headers).*")) {
-                    throw new Problem(
-                            Problem.Kind.WRONG_ARGUMENTS,
-                            path
-                                    + " is empty; give it a value, omit it, or remove it with --unset");
-                }
-            }
-        }
 
         private static void remove(JsonObject tree, String path) {
             tree.remove(path);
