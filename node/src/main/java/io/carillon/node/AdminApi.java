@@ -30,6 +30,7 @@ import io.carillon.admin.message.Publishing;
 import io.carillon.admin.message.UserPublishing;
 import io.carillon.admin.rebalance.RebalanceService;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.token.FileUserTokens;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.admin.token.TokenService;
 import io.carillon.admin.trace.Traces;
@@ -40,6 +41,7 @@ import io.carillon.admin.undo.BanResource;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.admin.user.AccessAdmin;
 import io.carillon.admission.OfflineAccess;
+import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.Audit;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.MeasureTraffic;
@@ -195,7 +197,7 @@ record AdminApi(
                     AdminSetup.grpc(
                             config(),
                             core.access().passwords(),
-                            new StoredTokens(core.metadata(), core.time()),
+                            apiTokens(parts),
                             AdminSetup.provider(config(), core.access(), parts),
                             revokedUsers()),
                     control,
@@ -206,6 +208,22 @@ record AdminApi(
             throw new StartException("the admin API can't use admin.tls: " + e.getMessage());
         } catch (IOException e) {
             throw notServed("admin.bind", admin.bind(), e);
+        }
+    }
+
+    private ApiTokens apiTokens(ShutdownStack parts) throws StartException {
+        ApiTokens stored = new StoredTokens(core.metadata(), core.time());
+        Optional<PasswordFileEdits> edits = core.access().passwords().globalFile();
+        if (edits.isEmpty()) {
+            return stored;
+        }
+        try {
+            return parts.add(
+                    "tokens of file users",
+                    new FileUserTokens(
+                            stored, core.metadata(), edits.get().file(), config().dataDir()));
+        } catch (IOException e) {
+            throw new StartException("cannot read the owners of API tokens: " + e.getMessage());
         }
     }
 

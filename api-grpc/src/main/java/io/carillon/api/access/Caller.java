@@ -2,6 +2,7 @@ package io.carillon.api.access;
 
 import io.carillon.api.Refused;
 import java.net.InetAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,18 +10,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of the token or the certificate's subject
  * @param address HOST:PORT of the client, or its address and that of the trusted proxy
+ * @param aliases the person's other names at the identity provider
  */
 public record Caller(
         String name,
         Role role,
         String address,
         Credentials credentials,
-        @Nullable Publisher publisher) {
+        @Nullable Publisher publisher,
+        List<String> aliases) {
     /** For the publish role: whose ACL applies, and for which client address. */
     public record Publisher(String user, InetAddress address) {}
 
     public Caller(String name, Role role, String address, Credentials credentials) {
         this(name, role, address, credentials, null);
+    }
+
+    public Caller(
+            String name,
+            Role role,
+            String address,
+            Credentials credentials,
+            @Nullable Publisher publisher) {
+        this(name, role, address, credentials, publisher, List.of());
+    }
+
+    public Caller withAliases(List<String> names) {
+        return new Caller(name, role, address, credentials, publisher, List.copyOf(names));
     }
 
     /** What the caller authenticated with. Cheap enough to check for every message of a stream. */

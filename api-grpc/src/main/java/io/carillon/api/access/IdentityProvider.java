@@ -3,7 +3,6 @@ package io.carillon.api.access;
 import io.carillon.api.Refused;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** The OpenID Connect provider of administrators. Any thread; may block. */
@@ -15,8 +14,8 @@ public interface IdentityProvider {
      */
     record Redirect(URI url, String state, String verifier) {}
 
-    /** A person who has signed on, all names of that person, and the lifetime of the session. */
-    record SignOn(Caller caller, List<String> names, Duration lifetime) {}
+    /** A person who has signed on, and the lifetime of the session. */
+    record SignOn(Caller caller, Duration lifetime) {}
 
     /** The caller with this bearer token; empty if it cannot be one of the provider's. */
     Optional<Caller> authenticate(String token, String address) throws Refused;

@@ -1,6 +1,7 @@
 package io.carillon.api.access;
 
 import io.carillon.api.Refused;
+import java.util.List;
 
 /** Locks revoked users out of the admin API, however they authenticate. Never blocks. */
 @FunctionalInterface
@@ -18,6 +19,10 @@ public interface RevokedUsers {
                                 && contains(name.substring(singleSignOn.length()))));
     }
 
+    default boolean coversCaller(String name, List<String> aliases) {
+        return coversCaller(name) || aliases.stream().anyMatch(this::coversCaller);
+    }
+
     /** Rejects a revoked caller now, and whenever its open streams check their credentials. */
     default Caller guard(Caller caller) throws Refused {
         check(caller);
@@ -29,7 +34,8 @@ public interface RevokedUsers {
                     check(caller);
                     return caller.credentials().currentRole();
                 },
-                caller.publisher());
+                caller.publisher(),
+                caller.aliases());
     }
 
     private void check(Caller caller) throws Refused {

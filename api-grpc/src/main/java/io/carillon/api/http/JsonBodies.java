@@ -75,11 +75,8 @@ final class JsonBodies {
         switch (request) {
             case PutAclRequest.Builder acl -> {
                 JsonObject body = parse(text);
-                // Generated clients send both fields empty for the global rules.
-                if (acl.getUser().isEmpty()
-                        && acl.getGroup().isEmpty()
-                        && body.has("user") != body.has("group")) {
-                    throw empty(body.has("user") ? "user" : "group", "change the global rules");
+                if (acl.getUser().isEmpty() && acl.getGroup().isEmpty()) {
+                    guardGlobalRules(body, acl);
                 }
                 acl.setNoOverwrite(
                         acl.getNoOverwrite() || !(body.get("rules") instanceof JsonArray));
@@ -104,6 +101,18 @@ final class JsonBodies {
                 }
             }
             default -> {}
+        }
+    }
+
+    private static void guardGlobalRules(JsonObject body, PutAclRequest.Builder acl)
+            throws Problem {
+        if (body.has("user") != body.has("group")) {
+            throw empty(body.has("user") ? "user" : "group", "change the global rules");
+        }
+        // Generated clients and older consoles send every field, also for the global rules.
+        boolean complete = acl.hasIfRevision() || body.has("dryRun") || body.has("dry_run");
+        if (body.has("user") && !complete) {
+            acl.setRestrictOnly(true);
         }
     }
 

@@ -42,7 +42,7 @@ public final class LoginSessions {
     private static final Pattern BEARER =
             Pattern.compile("(?i:bearer) +(login\\.((?:[0-9a-f]{2}){1,255})\\.[0-9a-f]{64})");
 
-    private record Session(Caller caller, List<String> names, Instant expires) {}
+    private record Session(Caller caller, Instant expires) {}
 
     private final NodeFanOut nodes;
     private final InstantSource clock;
@@ -54,11 +54,11 @@ public final class LoginSessions {
     }
 
     LogInResponse open(Caller caller) {
-        return open(caller, List.of(caller.name()), LIFETIME);
+        return open(caller, LIFETIME);
     }
 
     /** Past a bound, the oldest session ends. */
-    synchronized LogInResponse open(Caller caller, List<String> names, Duration lifetime) {
+    synchronized LogInResponse open(Caller caller, Duration lifetime) {
         List<Session> own =
                 sessions.values().stream()
                         .filter(s -> s.caller.name().equals(caller.name()))
@@ -73,7 +73,7 @@ public final class LoginSessions {
         String issuer = HexFormat.of().formatHex(nodes.self().getBytes(UTF_8));
         String token = "login." + issuer + "." + HexFormat.of().formatHex(secret);
         Instant expires = clock.instant().plus(lifetime);
-        sessions.put(digest(token), new Session(caller, names, expires));
+        sessions.put(digest(token), new Session(caller, expires));
         return LogInResponse.newBuilder()
                 .setToken(token)
                 .setExpires(Timestamp.newBuilder().setSeconds(expires.getEpochSecond()))
@@ -83,7 +83,10 @@ public final class LoginSessions {
     /** Ends these users' sessions, so that reinstating a user does not revive them. */
     public synchronized void endAll(RevokedUsers revoked) {
         sessions.values()
-                .removeIf(session -> session.names.stream().anyMatch(revoked::coversCaller));
+                .removeIf(
+                        session ->
+                                revoked.coversCaller(
+                                        session.caller.name(), session.caller.aliases()));
     }
 
     static boolean isSession(String authorization) {
@@ -105,7 +108,8 @@ public final class LoginSessions {
                     }
                     return role;
                 };
-        return new Caller(login.getUser(), role, address, credentials);
+        return new Caller(login.getUser(), role, address, credentials)
+                .withAliases(login.getAliasesList());
     }
 
     void end(String authorization) throws Refused {
@@ -138,6 +142,7 @@ public final class LoginSessions {
         Role role = session.caller.credentials().currentRole();
         return VerifiedLogin.newBuilder()
                 .setUser(session.caller.name())
+                .addAllAliases(session.caller.aliases())
                 .setRole(role.toString())
                 .build();
     }

@@ -27,8 +27,7 @@ record SingleSignOn(Optional<IdentityProvider> provider, LoginSessions sessions,
     public String finish(String code, String verifier, String address) throws Refused {
         try {
             IdentityProvider.SignOn person = enabled().finishSignOn(code, verifier, address);
-            String token =
-                    sessions.open(person.caller(), person.names(), person.lifetime()).getToken();
+            String token = sessions.open(person.caller(), person.lifetime()).getToken();
             Audit.write(
                     person.caller(),
                     LoginServiceGrpc.getLogInMethod(),

@@ -113,6 +113,10 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
         if (newSecret) {
             // The caller knows the new secret, so revoking the caller must invalidate it.
             next.getTokenBuilder().clearInvalidated().setCreatedBy(Reply.caller().name());
+            next.clearIssuerAliases();
+            if (store.features().isAtLeast(FeatureLevel.V3)) {
+                next.addAllIssuerAliases(Reply.caller().aliases());
+            }
         }
         if (newSecret || !request.getUser().equals(before.getToken().getUser())) {
             next.setAwaitsUser(

@@ -37,11 +37,14 @@ public record UserTokens(MetadataStore store) {
     public List<ApiToken> knownTo(String user) {
         Set<String> callers = new HashSet<>(Set.of(user));
         RevokedUsers issuers = callers::contains;
-        List<ApiToken> all = all().stream().map(StoredToken::getToken).toList();
+        List<StoredToken> all = all();
         for (int known = 0; known < callers.size(); ) {
             known = callers.size();
-            for (ApiToken token : all) {
-                if (token.getUser().equals(user) || issuers.coversCaller(token.getCreatedBy())) {
+            for (StoredToken stored : all) {
+                ApiToken token = stored.getToken();
+                if (token.getUser().equals(user)
+                        || issuers.coversCaller(
+                                token.getCreatedBy(), stored.getIssuerAliasesList())) {
                     callers.add("token:" + token.getName());
                 }
             }

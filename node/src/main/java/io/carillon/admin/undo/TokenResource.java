@@ -58,7 +58,9 @@ record TokenResource(Rows rows) implements Resource {
         String name = reversal.edit().name();
         RevokedUsers revoked = rows.store().local(AccessTables.REVOCATIONS)::containsKey;
         ApiToken token = decode(name, old).getToken();
-        if (revoked.contains(token.getUser()) || revoked.coversCaller(token.getCreatedBy())) {
+        if (revoked.contains(token.getUser())
+                || revoked.coversCaller(
+                        token.getCreatedBy(), decode(name, old).getIssuerAliasesList())) {
             return reversal.skip("its user or issuer is revoked; issue a new token");
         }
         String digest = decode(name, old).getSha256();

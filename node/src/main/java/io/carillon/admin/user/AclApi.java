@@ -7,6 +7,7 @@ import io.carillon.api.server.Reply;
 import io.carillon.api.v1.AccessChange;
 import io.carillon.api.v1.AccessSettings;
 import io.carillon.api.v1.Acl;
+import io.carillon.api.v1.AclRule;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.AclServiceGrpc.AclServiceImplBase;
 import io.carillon.api.v1.CheckAclRequest;
@@ -19,6 +20,7 @@ import io.carillon.api.v1.ReloadAclResponse;
 import io.carillon.api.v1.ReloadedAcl;
 import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.grpc.stub.StreamObserver;
+import java.util.Set;
 
 /** The gRPC service for authorization. Each node has its own ACL files, so checks go to all. */
 final class AclApi extends AclServiceImplBase {
@@ -37,7 +39,32 @@ final class AclApi extends AclServiceImplBase {
 
     @Override
     public void putAcl(PutAclRequest request, StreamObserver<AccessChange> caller) {
-        Reply.one(caller, () -> stored.put(request));
+        Reply.one(
+                caller,
+                () -> stored.put(request.getRestrictOnly() ? restricting(request) : request));
+    }
+
+    /** Rejects wider access, and ties the request to the revision that was checked. */
+    private PutAclRequest restricting(PutAclRequest request) throws Refused {
+        Acl current =
+                stored.get(
+                        GetAclRequest.newBuilder()
+                                .setUser(request.getUser())
+                                .setGroup(request.getGroup())
+                                .build());
+        Set<AclRule> before = Set.copyOf(current.getRulesList());
+        Set<AclRule> after =
+                Set.copyOf(RuleMessages.of(RuleMessages.parse(request.getRulesList(), true)));
+        if (after.stream().anyMatch(rule -> rule.getDeny().isEmpty() && !before.contains(rule))
+                || before.stream()
+                        .anyMatch(rule -> rule.getAllow().isEmpty() && !after.contains(rule))) {
+            throw UserChecks.invalid(
+                    "these rules could widen access, but user and group are both empty or restrictOnly is set;"
+                            + " give one a value, or omit them to change the global rules");
+        }
+        return request.hasIfRevision()
+                ? request
+                : request.toBuilder().setIfRevision(current.getRevision()).build();
     }
 
     @Override

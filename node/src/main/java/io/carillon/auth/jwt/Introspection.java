@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.Claims;
 import io.carillon.auth.KeyedHash;
 import io.carillon.auth.Proof;
 import io.carillon.auth.ProviderStatus;
@@ -183,9 +184,13 @@ final class Introspection implements AutoCloseable {
         if (response.getIssuer() == null) {
             issuer.ifPresent(claims::issuer);
         }
-        if (response.getSubject() == null && response.getClaim("username") == null) {
-            claims.claim(
-                    "sub", response.getClaim("client_id")); // client credentials; RFC 9068, 2.2
+        Claims fields = new Claims(response.getClaims());
+        // Client credentials have no user. Source: RFC 9068, 2.2.
+        for (String field : List.of("sub", "username", "client_id")) {
+            if (fields.has(field) && !"".equals(response.getClaim(field))) {
+                claims.claim("sub", response.getClaim(field));
+                break;
+            }
         }
         if (response.getExpirationTime() == null) {
             claims.expirationTime(Date.from(clock.instant().plus(LIFETIME_WITHOUT_EXP)));

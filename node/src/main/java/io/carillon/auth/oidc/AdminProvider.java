@@ -107,11 +107,9 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         try {
             Verdict.Valid valid = require(flow.orElseThrow().finish(code, verifier));
             Duration lifetime = config.console().orElseThrow().sessionLifetime();
-            List<String> names = names(new Claims(valid.claims().getClaims()));
-            return new SignOn(
-                    caller(valid, clock.instant().plus(lifetime), address),
-                    names.stream().map(PREFIX::concat).toList(),
-                    lifetime);
+
+            return new SignOn(caller(valid, clock.instant().plus(lifetime), address), lifetime);
+
         } finally {
             signOns.release();
         }
@@ -129,7 +127,8 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
                         requireCurrent(names, signature, expiry);
                         return role;
                     };
-            return new Caller(name, credentials.currentRole(), address, credentials);
+            return new Caller(name, credentials.currentRole(), address, credentials)
+                    .withAliases(names.stream().skip(1).map(PREFIX::concat).toList());
         } catch (AuthException e) {
             throw rejected("its token is not accepted: " + e.getMessage());
         }

@@ -5,15 +5,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs a slow task on a virtual thread. Requests during a run cause one further run. */
 @AnyThread
-final class CoalescedTask {
+public final class CoalescedTask {
     private final Runnable task;
     private final AtomicBoolean queued = new AtomicBoolean();
 
-    CoalescedTask(Runnable task) {
+    public CoalescedTask(Runnable task) {
         this.task = task;
     }
 
-    void request() {
+    public void request() {
         if (queued.compareAndSet(false, true)) {
             Thread.startVirtualThread(this::run);
         }

@@ -105,6 +105,23 @@ final class AdminProviderTest extends AccessFixture {
     }
 
     @Test
+    void revokingTheSubjectInvalidatesTheTokensThatThePersonIssued() throws Exception {
+        String session = signOn(provider::sign).json().get("token").getAsString();
+        String first = issue("first", session);
+        String second = issue("second", provider.sign(person("admins")));
+        command("first, second", "user revoke id-7");
+        assertEquals(401, caller(first).status());
+        assertEquals(401, caller(second).status());
+    }
+
+    private String issue(String name, String bearer) throws IOException {
+        return node.send("PUT tokens/" + name, "{role: admin}", "Authorization: Bearer " + bearer)
+                .json()
+                .get("secret")
+                .getAsString();
+    }
+
+    @Test
     void reinstatingAUserRevivesNoSession() throws Exception {
         String session = signOn(provider::sign).json().get("token").getAsString();
         command("(?s).*", "user revoke id-7");

@@ -76,6 +76,24 @@ final class DeviceTokenTest extends AccessFixture {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void aRenewalAppliesNewGroupsAtOnce(int expiry) throws Exception {
+        startWith("auth.jwt.groupsClaim=rights");
+        ok("PUT groups/day", "{'rules':[{'deny':'publish','topics':['in/night']}]}");
+        ok("PUT groups/night", "{'rules':[{'deny':'all','topics':['in/day']}]}");
+        try (UserClient ann = client("ann", token("ann", "day"), expiry);
+                UserClient bob = connect("", token("bob"))) {
+            assertTrue(ann.publishes("in/day") && ann.subscribes("in/#"));
+            ann.renew(token("ann", "night")).expectRenewed();
+            assertFalse(ann.publishes("in/day"));
+            assertTrue(bob.publishes("in/day") && bob.publishes("in/night"));
+            assertEquals("in/night", ann.nextTopic());
+            ok("PUT groups/night", "{'disabled':true}");
+            ann.expectRevoked();
+        }
+    }
+
     @Test
     void aRenewalReleasesWithheldMessages() throws Exception {
         startWith("auth.jwt.subscribeClaim=rights");
@@ -193,6 +211,13 @@ final class DeviceTokenTest extends AccessFixture {
             assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("any", token), token);
         }
 
+        for (String names :
+                List.of("'username':'ann','client_id':'app'", "'sub':'','client_id':'ann'")) {
+            provider.opaque.put("named", "{'active':true,'aud':'mqtt'," + names + "}");
+            try (UserClient ann = client("ann", "named", 0)) {
+                ann.renew("a").expectRenewed();
+            }
+        }
         try (UserClient ann = client("ann", "a", 0)) {
             provider.down = true;
             assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("any", "b"));

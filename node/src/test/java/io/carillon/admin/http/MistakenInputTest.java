@@ -62,6 +62,21 @@ final class MistakenInputTest extends AccessFixture {
     }
 
     @Test
+    void twoEmptyScopesCanOnlyRestrictTheGlobalRules() throws Exception {
+        String empty = "{'user':'','group':'',";
+        String kept = "'rules':[{'deny':'all','topics':['global']},";
+        String wider = kept + "{'allow':'all','topics':['#']}]}";
+        for (String route : List.of("PUT acl", "POST AclService/PutAcl")) {
+            send(route, empty + wider).assertProblem(400, "both empty");
+            send(route, empty + "'rules':[]}").assertProblem(400, "both empty");
+        }
+        ok("PUT acl", empty + kept + "{'deny':'all','topics':['more']}]}");
+        ok("PUT acl", empty + "'dryRun':false," + wider);
+        assertUnchanged("acl", empty + wider);
+        ok("PUT acl", empty + "'rules':[],'ifRevision':" + ok("GET acl", "").get("revision") + "}");
+    }
+
+    @Test
     void emptyValuesDoNotEraseSecretsOrTurnOffTls() throws Exception {
         String bridge =
                 "'remotes':'127.0.0.1:" + mqtt().getPort() + "','topics':'a out 1','userName':'u'";

@@ -169,6 +169,33 @@ final class RevocationTest extends AccessFixture {
     }
 
     @Test
+    void aNameThatReturnsToThePasswordFileInheritsNoToken() throws Exception {
+        Path file = Files.writeString(folder.resolve("passwords"), "");
+        start("auth.passwords.file=" + file);
+        String token = token("{name: shop, role: publish, user: ann}");
+        String first = Files.readString(passwordFile("first"));
+        String second = Files.readString(passwordFile("second"));
+        // A password change, then a truncated file that is restored.
+        for (String text : List.of(first, second, "", second, "")) {
+            reload(file, text);
+            assertEquals(text.isEmpty() ? 403 : 200, publish(token));
+        }
+        start("auth.passwords.file=" + file);
+        String early = token("{name: early, role: publish, user: ann}");
+        reload(file, first);
+        assertEquals(401, publish(token));
+        assertEquals(200, publish(early));
+        reload(file, "");
+        reload(file, second);
+        assertEquals(401, publish(early));
+    }
+
+    private void reload(Path file, String text) throws IOException {
+        Files.writeString(file, text);
+        ok("POST UserService/ReloadUsers", "");
+    }
+
+    @Test
     void aReusedNameInheritsNoTokenAndIsWarnedOfSessions() throws Exception {
         start();
         String token = token("{name: early, role: publish, user: pump}");
