@@ -269,6 +269,10 @@
                   <fileset dir="${project.basedir}" includes="docs/**"/>
                   <fileset dir="${project.basedir}/.." includes="LICENSE"/>
                 </copy>
+                <delete dir="${dist}/monitoring"/>
+                <copy todir="${dist}/monitoring" preservelastmodified="true">
+                  <fileset dir="${project.basedir}/../helm/carillon" includes="dashboards/*,rules/*"/>
+                </copy>
                 <chmod dir="${dist}/bin" includes="*" perm="755"/>
                 <copy todir="${dist}/lib" flatten="true" preservelastmodified="true">
                   <restrict>

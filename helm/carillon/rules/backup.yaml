@@ -11,6 +11,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} has no recent backup"
           description: "The scheduled backup of {{ $labels.job }} is overdue. A restore would lose everything since the last one."
+          panel: Failures / Backup age
           runbook: >-
             Read the log of the last backup job. Usual causes are a full backup volume, an expired token, a shard
             without a leader, and an upgrade that was not finalized. Then run a backup now.

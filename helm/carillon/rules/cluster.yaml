@@ -3,13 +3,17 @@ groups:
   - name: carillon-cluster
     rules:
       - alert: CarillonNoMajority
-        expr: carillon_cluster_majority == 0
+        # One alert for the cluster if no node has a quorum; otherwise one for each isolated node.
+        expr: |-
+          max by (job) (carillon_cluster_majority) == 0
+          or on (job) carillon_cluster_majority == 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} has no quorum"
-          description: "{{ $labels.node }} cannot reach a majority of its cluster and has disconnected its clients."
+          summary: "{{ or $labels.node $labels.job }} has no quorum"
+          description: "{{ or $labels.node $labels.job }} cannot reach a majority of the nodes and has disconnected its clients."
+          panel: Cluster / Without quorum
           runbook: >-
             Start any nodes that are down. If all are running, the network is partitioned: check carillon_peer_up on
             both sides and the ports of cluster.bind and cluster.peerBind. Nodes recover automatically once they
@@ -17,54 +21,64 @@ groups:
             only those nodes had.
 
       - alert: CarillonNodesMissing
-        expr: carillon_cluster_nodes < carillon_cluster_nodes_expected
+        expr: |-
+          max by (job) (carillon_cluster_nodes_expected - carillon_cluster_nodes) > 0
+          unless on (job) ALERTS{alertname=~"Carillon(NodeDown|NoMajority)", alertstate="firing"}
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} reports missing nodes"
-          description: "{{ $labels.node }} has reached only {{ $value }} nodes for ten minutes. Another failure may cost the cluster its quorum."
+          summary: "Nodes of {{ $labels.job }} are missing"
+          description: "{{ $value }} nodes have been unreachable for ten minutes. Another failure may cost the cluster its quorum."
+          panel: Cluster / Nodes missing
           runbook: >-
             Start the missing node. If it is permanently lost, run `carillonctl node remove NAME` so that its replicas
             are rebuilt on other nodes.
 
       - alert: CarillonShardsWithoutQuorum
-        expr: max by (job) (carillon_cluster_shards_without_quorum) > 0
+        expr: max by (job) (carillon_cluster_shards_without_quorum unless on (job, node) carillon_cluster_majority == 0) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: "Shards of {{ $labels.job }} have no quorum"
           description: "{{ $value }} shards cannot reach a majority of their replicas, so their sessions and retained messages are unavailable."
+          panel: Cluster / Shards without leader
           runbook: >-
             `carillonctl cluster status` and /health/cluster name the shards and the missing nodes. Start those nodes
             with their data. After a scale-down, keep the volumes, scale up again, and allow more time for
             decommissioning before you repeat it.
 
       - alert: CarillonZoneLossRisk
-        expr: max by (job) (carillon_cluster_survives_zone_loss) == 0 and max by (job) (carillon_cluster_zones) > 1
+        expr: |-
+          max by (job) (carillon_cluster_survives_zone_loss) == 0 and max by (job) (carillon_cluster_zones) > 1
+          unless on (job) ALERTS{alertname=~"Carillon(NodeDown|NodesMissing|NoMajority)", alertstate="firing"}
         for: 30m
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} would not survive the loss of a zone"
           description: "The cluster spans several zones, but losing one of them would cost the quorum of its nodes or of some shards."
+          panel: Failures / Zones
           runbook: >-
             `carillonctl cluster status` names the zone, the cause and the next step. Use at least three zones, each with
             less than half of the nodes, and at least three replicas.
 
       - alert: CarillonShardWithoutLeader
-        expr: sum by (job, shard) (carillon_shard_leader) == 0
+        expr: |-
+          count by (job) (sum by (job, shard) (max_over_time(carillon_shard_leader[1m])) == 0)
+          unless on (job) max by (job) (carillon_cluster_majority) == 0
+          unless on (job) min by (job) (carillon_cluster_shards_without_quorum) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "Shard {{ $labels.shard }} has no leader"
-          description: "Shard {{ $labels.shard }} has no leader, so its durable sessions and retained messages are unavailable."
+          summary: "Shards of {{ $labels.job }} have no leader"
+          description: "{{ $value }} shards have no leader, so their durable sessions and retained messages are unavailable."
+          panel: Cluster / Shards without leader
           runbook: >-
-            A majority of the shard's replicas is down or on failed disks: check the node and store alerts. If all are
-            up, look for failed elections in the logs of the nodes that report carillon_shard_term{shard="{{
-            $labels.shard }}"}.
+            `carillonctl shard list` names the shards and their replicas. Check the disks of those nodes, and look for
+            failed elections in their logs.
 
       - alert: CarillonShardBehind
         expr: carillon_shard_apply_lag_entries > 10000 or carillon_shard_commit_lag_entries > 10000
@@ -74,15 +88,19 @@ groups:
         annotations:
           summary: "Replication of shard {{ $labels.shard }} is lagging on {{ $labels.node }}"
           description: "{{ $value }} log entries of shard {{ $labels.shard }} are pending on {{ $labels.node }}."
+          panel: Cluster / Replication lag
           runbook: "Compare carillon_log_sync_seconds and CPU usage across nodes. The slowest disk in the quorum limits throughput."
 
       - alert: CarillonCopiesDiffer
-        expr: increase(carillon_shards_diverged_total[2h]) > 0
+        expr: |-
+          (carillon_shards_diverged_total > 0 unless last_over_time(carillon_shards_diverged_total[6h] offset 2h))
+          or increase(carillon_shards_diverged_total[2h]) > 0
         labels:
           severity: warning
         annotations:
           summary: "A replica on {{ $labels.node }} has diverged"
           description: "The periodic consistency check found that a replica on {{ $labels.node }} differs from the others."
+          panel: Failures / Replica faults
           runbook: >-
             The log of {{ $labels.node }} names the shard. A replica that differs from the quorum is rebuilt
             automatically. Unless a host lost power or was restored from a snapshot, check the node for disk and memory
@@ -96,29 +114,35 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} is much slower than the others"
           description: "It has transferred its shard leaderships, so the other nodes carry more load. Its own clients still see high latency."
+          panel: Failures / Replica faults
           runbook: >-
             Check the node's CPU limit, garbage collection, swapping and network. To move its clients, run carillonctl node drain.
             It leads shards again automatically once it has recovered.
 
       - alert: CarillonLeadersChange
-        expr: sum by (job) (increase(carillon_shards_elections_won_total[30m])) > 3 * max by (job) (carillon_shards_held)
+        # Restarts move leaderships on purpose.
+        expr: |-
+          sum by (job) (increase(carillon_shards_elections_won_total[30m])) > 3 * max by (job) (carillon_shards_held)
+          unless on (job) process_uptime_seconds < 35 * 60
         labels:
           severity: warning
         annotations:
           summary: "Shard leadership is flapping"
           description: "{{ $value | humanize }} elections in 30 minutes. Each delays the shard's clients by up to a second."
+          panel: Cluster / Elections
           runbook: >-
             A node is responding slowly: look for long garbage collection pauses, event loop delay
-            (carillon_loop_delay_seconds) and slow disks. This alert is expected during a rolling restart.
+            (carillon_loop_delay_seconds) and slow disks.
 
       - alert: CarillonPeerUnreachable
-        expr: carillon_peer_up == 0
+        expr: carillon_peer_up == 0 unless on (job, node) carillon_cluster_nodes < carillon_cluster_nodes_expected
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} cannot reach {{ $labels.peer }}"
           description: "The link from {{ $labels.node }} to {{ $labels.peer }} has been down for five minutes."
+          panel: Cluster / Links down
           runbook: >-
             If {{ $labels.peer }} is running and other nodes can reach it, check firewalls and
             cluster.peerPublicAddress. If carillon_cluster_refusals_total is rising, the nodes reject each other: the
@@ -132,4 +156,5 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} cannot keep up with {{ $labels.node }}"
           description: "Messages from {{ $labels.node }} to {{ $labels.peer }} are rejected or dropped because the link's send queue is full."
+          panel: Cluster / Slow or unreachable peers
           runbook: "Compare carillon_peer_round_trip_seconds across peers, and the CPU and disk usage of {{ $labels.peer }} with other nodes."

@@ -3,30 +3,67 @@ groups:
   - name: carillon-node
     rules:
       - alert: CarillonNodeDown
-        expr: up == 0 and on (job, instance) last_over_time(carillon_build_info[1h])
+        # Once it fires, it keeps itself firing for as long as the target is down.
+        expr: |-
+          up == 0 and on (job, instance) (
+            (last_over_time(carillon_build_info[7d]) unless on (job) max by (job) (carillon_cluster_majority) == 0)
+            or ALERTS{alertname="CarillonNodeDown", alertstate="firing"})
         for: 2m
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is down"
-          description: "Prometheus has failed to scrape {{ $labels.instance }} for two minutes. The node was up within the last hour."
+          description: "Prometheus has failed to scrape {{ $labels.instance }} for at least two minutes."
+          panel: Failures / Targets
           runbook: >-
             Check whether the process is running and read its last log lines. In a three-node cluster its clients and
             shards have failed over: restart it before another node fails. If its disk is lost, start it with the same
             node.name and an empty node.dataDir to rebuild its replicas. If it is permanently lost, run `carillonctl
             node remove NAME`.
 
+      - alert: CarillonTargetsVanished
+        expr: |-
+          group by (job) (last_over_time(carillon_build_info[7d]))
+          unless on (job) carillon_build_info
+          unless on (job) (up and on (job, instance) last_over_time(carillon_build_info[7d]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "All nodes of {{ $labels.job }} have vanished from Prometheus"
+          description: "No node of {{ $labels.job }} is a scrape target any more, so no other alert can fire for it."
+          panel: Failures / Targets
+          runbook: >-
+            Check that the nodes or pods exist, then service discovery and the ServiceMonitor. Silence this alert if the
+            cluster was removed on purpose.
+
+      - alert: CarillonNodeRestarting
+        expr: |-
+          changes(process_start_time_seconds[30m]) > 3
+          and on (job, instance) last_over_time(carillon_build_info[30m])
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} keeps restarting"
+          description: "It restarted {{ $value }} times in 30 minutes, and disconnected its clients each time."
+          panel: Overview / Nodes
+          runbook: "Read the log of the previous run, and check for out-of-memory kills and failed liveness probes."
+
       - alert: CarillonNodeNotReady
-        expr: carillon_ready == 0
+        expr: |-
+          carillon_ready == 0
+          unless on (job, node) carillon_cluster_majority == 0
+          unless on (job, node) carillon_store_failed == 1
         for: 5m
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.node }} is not ready"
           description: "{{ $labels.node }} has failed its readiness check for five minutes."
+          panel: Failures / Node state
           runbook: >-
-            `curl http://NODE:9464/health/ready` reports the cause. No quorum: see CarillonNoMajority. Failed store: see
-            CarillonStoreFailed. "may be stopped for good": the node has been decommissioned; stop it.
+            `curl http://NODE:9464/health/ready` reports the cause. Resume a drained node with `carillonctl node
+            resume`. "may be stopped for good": the node has been decommissioned; stop it.
 
       - alert: CarillonLoopsLate
         expr: >-
@@ -37,6 +74,7 @@ groups:
         annotations:
           summary: "High event loop delay on {{ $labels.node }}"
           description: "Tasks wait {{ $value | humanizeDuration }} on the {{ $labels.loop }} loops of {{ $labels.node }}, which delays every message."
+          panel: Overview / Event loop delay
           runbook: >-
             Check the node's process_cpu_usage and jvm_gc_overhead. If the CPU is saturated, add cores or move clients
             to other nodes. If only the shard loops are delayed, the disk is slow: see CarillonDiskSlow.
@@ -49,6 +87,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is overloaded and rejects new clients"
           description: "{{ $labels.node }} has been overloaded for two minutes (level 1 rejects new clients, level 2 also pauses publishers)."
+          panel: Failures / Node state
           runbook: >-
             The log shows whether event loop delay or heap usage is the cause. Find the busiest clients and topics with
             `carillonctl top`, then ban flooding clients or set mqtt.publishRate. Otherwise add CPU, heap or another
@@ -62,6 +101,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has too little heap"
           description: "{{ $labels.node }} spends {{ $value | humanizePercentage }} of its time on garbage collection."
+          panel: Overview / Garbage collection
           runbook: >-
             Increase the heap with CARILLON_JAVA_OPTS=-Xmx4g, or raise the container's memory limit. Check
             carillon_connections, carillon_subscriptions and carillon_routes_bytes for growth.
@@ -74,6 +114,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has nearly used up its network buffers"
           description: "Network buffers are at {{ $value | humanizePercentage }} of their limit. QoS 0 messages to slow consumers are dropped."
+          panel: Overview / Network buffers
           runbook: >-
             Many clients are slow consumers. Check carillon_dropped_total{cause="slow-reader"}; lower
             mqtt.outbound.maxBytes, or raise -XX:MaxDirectMemorySize.
@@ -86,18 +127,96 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is running out of file descriptors"
           description: "{{ $value | humanizePercentage }} of the open file limit is in use. Each connection needs one file descriptor."
+          panel: Overview / File descriptors
           runbook: "Raise `ulimit -n` (LimitNOFILE of the service) and restart the node, or spread the clients over more nodes."
 
       - alert: CarillonConnectionsRefused
-        expr: >-
-          rate(carillon_connections_over_limit_total[5m]) > 0 or rate(carillon_accept_failures_total[5m]) > 0
+        expr: |-
+          rate(carillon_connections_over_limit_total[5m]) > 0
+          or rate(carillon_accept_failures_total[5m]) > 0
+          or rate(carillon_sessions_refused_total[5m]) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} is rejecting connections"
-          description: "{{ $labels.node }} is at a connection limit and rejects {{ $value | humanize }} connections per second."
+          description: "{{ $labels.node }} is at a connection or session limit and rejects {{ $value | humanize }} connections per second."
+          panel: Clients and traffic / Rejected connections
           runbook: "Compare carillon_connections with the configured limits and `ulimit -n`. The log names the limit that was reached."
+
+      - alert: CarillonLoginsFailing
+        expr: |-
+          sum by (job) (
+            rate(carillon_connects_unavailable_total[3m])
+            unless on (job, node) (min_over_time(carillon_ready[3m]) == 0 or carillon_overload > 0))
+          > sum by (job) (rate(carillon_connects_total{outcome="accepted"}[3m]))
+          unless on (job) ALERTS{alertname=~"Carillon(ShardsWithoutQuorum|ShardWithoutLeader)", alertstate="firing"}
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Clients cannot log in to {{ $labels.job }}"
+          description: "{{ $value | humanize }} logins per second fail with server unavailable or server busy, which is more than succeed."
+          panel: Failures / Failed logins
+          runbook: >-
+            The log gives the cause of each rejection. Check the identity provider, the auth.http webhook, and the CPU
+            if password checks are queueing.
+
+      - alert: CarillonLoginsRejected
+        expr: |-
+          sum by (job) (
+            increase(carillon_connects_total{outcome="refused"}[10m])
+            - ignoring (outcome) increase(carillon_connects_unavailable_total[10m])
+            + ignoring (outcome) increase(carillon_tls_failures_total[10m])) >= 50
+          > 9 * sum by (job) (increase(carillon_connects_total{outcome="accepted"}[10m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} rejects over 90 % of connection attempts"
+          description: "{{ $value | printf `%.0f` }} logins and TLS handshakes failed in ten minutes."
+          panel: Failures / Failed logins
+          runbook: >-
+            The log names the clients and causes. Check recent changes to users, bans, certificates and the tokens'
+            issuer or audience.
+
+      - alert: CarillonIdentityProviderDown
+        expr: count by (job, provider) (carillon_identity_provider_up == 0)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The identity provider ({{ $labels.provider }}) is unreachable"
+          description: "Requests from {{ $value }} nodes fail. Only tokens with a cached signing key or introspection result are accepted."
+          panel: Failures / Identity providers
+          runbook: "The log gives the URL and the error. Check the provider, DNS, egress rules and the provider's CA."
+
+      - alert: CarillonSigningKeysExpiring
+        expr: |-
+          max by (job, provider) (carillon_identity_provider_keys_age_seconds) > 12 * 3600
+          and on (job, provider) carillon_identity_provider_up == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The cached signing keys ({{ $labels.provider }}) are expiring"
+          description: "They were last refreshed {{ $value | humanizeDuration }} ago. After 24 hours every token is rejected."
+          panel: Failures / Time to expiry
+          runbook: "Restore access to the identity provider; the log gives the error."
+
+      - alert: CarillonMetadataStale
+        expr: |-
+          carillon_metadata_stale_shards > 0
+          unless on (job, node) carillon_cluster_majority == 0
+          unless on (job) ALERTS{alertname=~"Carillon(ShardsWithoutQuorum|ShardWithoutLeader)", alertstate="firing"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} cannot verify stored credentials"
+          description: "Its metadata of {{ $value }} shards may be outdated, so it rejects the users stored there."
+          panel: Failures / Node state
+          runbook: "Run `carillonctl cluster status`, and check this node's links to the shard leaders."
 
       - alert: CarillonPasswordsGuessed
         expr: rate(carillon_logins_total{outcome="held-off"}[5m]) > 0
@@ -107,6 +226,7 @@ groups:
         annotations:
           summary: "Possible brute-force attack on {{ $labels.node }}"
           description: "{{ $labels.node }} has rate-limited {{ $value | humanize }} logins per second for ten minutes after repeated wrong passwords."
+          panel: Clients and traffic / Password logins
           runbook: >-
             The log names the users and addresses. If a device has an outdated password, update it. Otherwise ban the
             source with `carillonctl ban add --network`.
@@ -117,8 +237,19 @@ groups:
           severity: warning
         annotations:
           summary: "A certificate of {{ $labels.node }} expires soon"
-          description: "A certificate or CA expires in {{ $value | humanizeDuration }}; TLS handshakes that use it will then fail."
+          description: "A certificate or CA {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}. TLS handshakes fail after its expiry."
+          panel: Failures / Time to expiry
           runbook: "carillon_tls_expiry_timestamp_seconds shows which one. Replace its files; the node reloads them."
+
+      - alert: CarillonApiTokenExpiring
+        expr: min by (job) (carillon_api_token_expiry_timestamp_seconds > 0) - time() < 7 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "An API token of {{ $labels.job }} expires soon"
+          description: "A long-lived API token {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}."
+          panel: Failures / Time to expiry
+          runbook: "Find it with `carillonctl token list`, issue a replacement, and revoke the old one."
 
       - alert: CarillonFault
         expr: increase(carillon_loop_failures_total[15m]) > 0
@@ -127,6 +258,7 @@ groups:
         annotations:
           summary: "Internal errors on {{ $labels.node }}"
           description: "{{ $value | humanize }} tasks failed in 15 minutes. Each failure affected one client or command."
+          panel: Failures / Internal errors
           runbook: "The log has an ERROR with a stack trace for each. Report it with the version in carillon_build_info."
 
       - alert: CarillonClockWrong
@@ -137,6 +269,7 @@ groups:
         annotations:
           summary: "Clock skew on {{ $labels.node }}"
           description: "The system clock of {{ $labels.node }} differs from cluster time by {{ $value }} s."
+          panel: Failures / Clock skew
           runbook: >-
             Check NTP on all nodes (`timedatectl`, `chronyc tracking`). Session and message expiry use cluster time and
             are unaffected; certificates, tokens and logs use the system clock.

@@ -9,6 +9,7 @@ groups:
         annotations:
           summary: "The store of {{ $labels.node }} has failed"
           description: "A disk write failed on {{ $labels.node }}. The node stores nothing until it is restarted."
+          panel: Storage / Failed stores
           runbook: >-
             The log names the error. Repair the disk or free space, then restart the node. If its data is corrupt and
             other nodes have replicas, start it with an empty node.dataDir to rebuild it.
@@ -21,6 +22,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} is full"
           description: "Only {{ $value | humanize1024 }}B are free, so {{ $labels.node }} rejects messages that must be stored (storage.diskFreeMin)."
+          panel: Storage / Free disk
           runbook: >-
             Free space or enlarge the disk; the node resumes automatically. carillon_store_bytes shows the broker's disk
             usage, and `carillonctl session list --sort bytes` the largest queues.
@@ -35,6 +37,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} will be full within a day"
           description: "At the growth rate of the last six hours, {{ $labels.node }} will start rejecting messages within a day."
+          panel: Storage / Free disk
           runbook: "Check what is growing: carillon_queue_bytes, carillon_retained_bytes, or other files on that disk."
 
       - alert: CarillonQueueBudgetRunsOut
@@ -45,6 +48,7 @@ groups:
         annotations:
           summary: "The queue of {{ $labels.client }} is running out of disk budget"
           description: "In {{ $value | humanizeDuration }}, {{ $labels.client }} loses its oldest messages or, if it is protected, rejects publishes."
+          panel: Storage / Time left
           runbook: >-
             Bring the consumer back, or remove an abandoned session with `carillonctl session delete`. To gain time,
             enlarge the volumes or raise storage.queueBudget.
@@ -57,6 +61,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} is slow"
           description: "The p99 fsync latency is {{ $value | humanizeDuration }}, which delays acknowledgements."
+          panel: Storage / Slowest disk
           runbook: >-
             Check for other workloads on the disk, and for the IOPS limit of a network volume. storage.fsync=100ms
             acknowledges before the sync, at the risk of losing those messages in a power failure.
@@ -69,4 +74,5 @@ groups:
         annotations:
           summary: "Write stalls on {{ $labels.node }}"
           description: "{{ $labels.node }} is throttling writes until compaction catches up."
+          panel: Storage / Write stalls
           runbook: "carillon_store_compaction_pending_bytes shows the backlog. If this recurs, use a faster disk or add nodes."

@@ -30,6 +30,11 @@ spec:
 {{- if eq $path "rules/backup.yaml" }}
 {{- $rules = include "carillon.backupRules" $ }}
 {{- end }}
+{{- if $.Values.metrics.serviceMonitor.enabled }}
+{{- /* The release's job is expected even if Prometheus has never seen it. */}}
+{{- $seen := "group by (job) (last_over_time(carillon_build_info[7d])" }}
+{{- $rules = replace $seen (printf "%s or absent(up{job=\"%s/%s\"})" $seen $.Release.Namespace $name) $rules }}
+{{- end }}
 {{- if $rules }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -74,7 +74,7 @@ rows:
         query: sum by (type) (rate(carillon_packets_total{$on,direction="sent"}[$__rate_interval])) > 0
         legend: "{{type}}"
       - timeseries: Not delivered
-        help: Messages that did not reach a subscriber, by cause.
+        help: Messages that did not reach a subscriber, by cause. expired and offline-qos0 are normal.
         unit: mps
         query: sum by (cause) (rate(carillon_dropped_total{$on}[$__rate_interval]))
         legend: "{{cause}}"
@@ -86,7 +86,7 @@ rows:
           "subscription: {{cause}}": sum by (cause) (rate(carillon_subscriptions_refused_total{$on}[$__rate_interval]))
           repeated: sum(rate(carillon_publishes_duplicate_total{$on}[$__rate_interval]))
       - heatmap: Publish to delivery
-        help: Latency distribution for connected subscribers on the publisher's node.
+        help: Latency distribution for connected subscribers on any node.
         unit: s
         query: sum by (le) (increase(carillon_delivery_seconds_bucket{$on}[$__rate_interval]))
       - heatmap: Publish to acknowledgement

@@ -9,11 +9,13 @@ rows:
         steps: {0: green, 1: red}
       - stat: Without quorum
         help: Nodes that cannot reach a majority and serve no clients.
-        query: count(carillon_cluster_majority{$on} == 0) or vector(0)
+        query: sum(1 - carillon_cluster_majority{$on})
         steps: {0: green, 1: red}
       - stat: Shards without leader
         help: Shards whose sessions and retained messages are unavailable.
-        query: count(sum by (shard) (carillon_shard_leader{job="$job"}) == 0) or vector(0)
+        query: >-
+          max(sum(sum by (shard) (carillon_shard_leader{job="$job"}) == bool 0)
+          or min by (job) (carillon_cluster_shards_without_quorum{job="$job"}))
         steps: {0: green, 1: red}
       - stat: Replicas rebuilding
         help: Replicas receiving a snapshot after a disk replacement or reassignment.
@@ -21,11 +23,11 @@ rows:
         steps: {0: green, 1: orange}
       - stat: Links down
         help: Links between nodes that are disconnected.
-        query: count(carillon_peer_up{$on} == 0) or vector(0)
+        query: sum(1 - carillon_peer_up{$on})
         steps: {0: green, 1: red}
       - stat: Elections in an hour
         help: Shards that changed their leader. Restarts of nodes are the usual cause.
-        query: sum(increase(carillon_shards_elections_won_total{$on}[1h]))
+        query: sum(increase(carillon_shards_elections_won_total{$on}[1h])) and on () carillon_ready{$on}
   - title: Shards
     panels:
       - timeseries: Shards led

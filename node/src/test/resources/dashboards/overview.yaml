@@ -5,11 +5,11 @@ rows:
     panels:
       - stat: Nodes ready
         help: Nodes that serve clients. For any other node, /health/ready reports the cause.
-        query: sum(carillon_ready{$on})
+        query: sum(carillon_ready{$on}) or 0 * count(up{job="$job"})
         steps: {0: red, 1: green}
       - stat: Alerts
         help: Firing Carillon alerts. Each has a runbook.
-        query: count(ALERTS{alertstate="firing",alertname=~"Carillon.+"}) or vector(0)
+        query: count(ALERTS{job="$job",alertstate="firing",alertname=~"Carillon.+"}) or 0 * count(carillon_build_info{job="$job"})
         steps: {0: green, 1: red}
       - stat: Clients
         help: Connected clients.
@@ -17,16 +17,16 @@ rows:
       - stat: Published
         help: Messages from clients.
         unit: mps
-        query: sum(rate(carillon_publishes_total{$on,direction="received"}[$__rate_interval]))
+        query: sum(rate(carillon_publishes_total{$on,direction="received"}[$__rate_interval])) and on () carillon_ready{$on}
       - stat: Delivered
         help: Messages to clients, counted once per subscriber.
         unit: mps
-        query: sum(rate(carillon_publishes_total{$on,direction="sent"}[$__rate_interval]))
+        query: sum(rate(carillon_publishes_total{$on,direction="sent"}[$__rate_interval])) and on () carillon_ready{$on}
       - stat: Dropped
-        help: Messages not delivered to a subscriber. The Clients and traffic dashboard shows the causes.
+        help: Lost messages, excluding expiry, ACL filtering and QoS 0 for offline sessions. The Failures dashboard shows the causes.
         unit: mps
-        query: sum(rate(carillon_dropped_total{$on}[$__rate_interval]))
-        steps: {0: green, 1: orange}
+        query: sum(rate(carillon_dropped_total{$on,cause!~"expired|offline-qos0|not-allowed"}[$__rate_interval])) and on () carillon_ready{$on}
+        steps: {0: green, 0.001: orange}
   - title: Traffic
     panels:
       - timeseries: Messages
@@ -52,7 +52,7 @@ rows:
           median: histogram_quantile(0.5, sum by (le) (rate(carillon_acknowledgement_seconds_bucket{$on}[$__rate_interval])))
           99 %: histogram_quantile(0.99, sum by (le) (rate(carillon_acknowledgement_seconds_bucket{$on}[$__rate_interval])))
       - timeseries: Publish to delivery
-        help: Latency to connected subscribers on the publisher's node, including queueing.
+        help: Latency to connected subscribers on any node, including queueing.
         unit: s
         queries:
           median: histogram_quantile(0.5, sum by (le) (rate(carillon_delivery_seconds_bucket{$on}[$__rate_interval])))

@@ -14,12 +14,12 @@ rows:
         steps: {0: red, 1073741824: green}
       - stat: Write stalls
         help: Nodes that throttle writes until compaction catches up.
-        query: count((carillon_store_writes_slowed{$on} + carillon_store_writes_stopped{$on}) > 0) or vector(0)
+        query: sum(carillon_store_writes_slowed{$on} + carillon_store_writes_stopped{$on} > bool 0)
         steps: {0: green, 1: orange}
       - stat: Slowest disk
         help: The highest p99 fsync latency of any node.
         unit: s
-        query: max(histogram_quantile(0.99, sum by (node, le) (rate(carillon_log_sync_seconds_bucket{$on}[$__rate_interval])))) > 0 or vector(0)
+        query: max(histogram_quantile(0.99, sum by (node, le) (rate(carillon_log_sync_seconds_bucket{$on}[$__rate_interval])))) > 0 and on () carillon_ready{$on} or 0 * count(carillon_log_syncs_total{$on})
         steps: {0: green, 0.1: orange, 0.5: red}
       - stat: In queues
         help: Size of all queued messages.
@@ -114,41 +114,41 @@ rows:
       - timeseries: Forwarded
         help: Messages per second written to each sink's target.
         queries:
-          "{{sink}}": sum by (sink) (rate(carillon_sink_passed_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{sink}}": sum by (sink) (rate(carillon_sink_passed_total{$on}[$__rate_interval]))
       - timeseries: Sink backlog
         help: Messages in the queues of each sink.
         queries:
-          "{{sink}}": sum by (sink) (carillon_sink_waiting_messages{$on}) or on () vector(0)
-          "{{sink}} dead letters": sum by (sink) (carillon_sink_dead_letter_queue_messages{$on}) or on () vector(0)
+          "{{sink}}": sum by (sink) (carillon_sink_waiting_messages{$on})
+          "{{sink}} dead letters": sum by (sink) (carillon_sink_dead_letter_queue_messages{$on})
       - timeseries: Sink lag
         help: Age of each sink's oldest queued message.
         unit: s
         queries:
-          "{{sink}}": max by (sink) (carillon_sink_oldest_age_seconds{$on}) or on () vector(0)
+          "{{sink}}": max by (sink) (carillon_sink_oldest_age_seconds{$on})
       - timeseries: Sink errors
         help: Failed attempts, dead letters and messages dropped at a full queue, per second.
         queries:
-          "{{sink}} retries": sum by (sink) (rate(carillon_sink_retries_total{$on}[$__rate_interval])) or on () vector(0)
-          "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval])) or on () vector(0)
-          "{{sink}} dropped": sum by (sink) (rate(carillon_sink_dropped_total{$on}[$__rate_interval])) or on () vector(0)
-          "{{sink}} lost by the target": sum by (sink) (rate(carillon_sink_lost_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{sink}} retries": sum by (sink) (rate(carillon_sink_retries_total{$on}[$__rate_interval]))
+          "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval]))
+          "{{sink}} dropped": sum by (sink) (rate(carillon_sink_dropped_total{$on}[$__rate_interval]))
+          "{{sink}} lost by the target": sum by (sink) (rate(carillon_sink_lost_total{$on}[$__rate_interval]))
   - title: Work queues and delayed messages
     panels:
       - timeseries: Work queue backlog
         help: Unacknowledged messages and dead letters of each work queue.
         queries:
-          "{{queue}}": max by (queue) (carillon_work_queue_messages{$on}) or on () vector(0)
-          "{{queue}} dead letters": max by (queue) (carillon_work_queue_dead_letters{$on}) or on () vector(0)
+          "{{queue}}": max by (queue) (carillon_work_queue_messages{$on})
+          "{{queue}} dead letters": max by (queue) (carillon_work_queue_dead_letters{$on})
       - timeseries: Work queue lag
         help: Age of each work queue's oldest unacknowledged message.
         unit: s
         queries:
-          "{{queue}}": max by (queue) (carillon_work_queue_oldest_age_seconds{$on}) or on () vector(0)
+          "{{queue}}": max by (queue) (carillon_work_queue_oldest_age_seconds{$on})
       - timeseries: Work queue throughput
         help: Acknowledged and redelivered messages per second.
         queries:
-          "{{queue}}": sum by (queue) (rate(carillon_work_queue_acknowledged_total{$on}[$__rate_interval])) or on () vector(0)
-          "{{queue}} redelivered": sum by (queue) (rate(carillon_work_queue_redelivered_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{queue}}": sum by (queue) (rate(carillon_work_queue_acknowledged_total{$on}[$__rate_interval]))
+          "{{queue}} redelivered": sum by (queue) (rate(carillon_work_queue_redelivered_total{$on}[$__rate_interval]))
       - timeseries: Delayed messages
         help: Pending delayed messages. The outbox holds due ones and presence events until all subscribers have stored them.
         queries:

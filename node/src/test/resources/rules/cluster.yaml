@@ -29,8 +29,6 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonNoMajority", alertstate="firing", node="c", severity="critical"}', value: 1}
-          - {labels: 'ALERTS{alertname="CarillonNodesMissing", alertstate="firing", node="a", severity="warning"}', value: 1}
-          - {labels: 'ALERTS{alertname="CarillonPeerUnreachable", alertstate="firing", node="a", peer="c", severity="warning"}', value: 1}
 
   - name: a shard that nobody leads, and one that another node leads now
     interval: 1m
@@ -50,7 +48,7 @@ tests:
       - eval_time: 8m
         expr: ALERTS{alertstate="firing"}
         exp_samples:
-          - {labels: 'ALERTS{alertname="CarillonShardWithoutLeader", alertstate="firing", job="c", shard="0", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonShardWithoutLeader", alertstate="firing", job="c", severity="critical"}', value: 1}
 
   - name: shards lose quorum briefly, then lastingly
     interval: 1m
@@ -161,3 +159,21 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonNodeSlow", alertstate="firing", job="c", node="b", severity="warning"}', value: 1}
+
+  - name: a missing node, and a broken link between members
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_nodes{job="c", node="a"}
+        values: 2x20
+      - series: carillon_cluster_nodes_expected{job="c", node="a"}
+        values: 3x20
+      - series: carillon_peer_up{job="c", node="a", peer="b"}
+        values: 0+0x20
+      - series: carillon_peer_up{job="d", node="a", peer="b"}
+        values: 0+0x20
+    promql_expr_test:
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNodesMissing", alertstate="firing", job="c", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonPeerUnreachable", alertstate="firing", job="d", node="a", peer="b", severity="warning"}', value: 1}

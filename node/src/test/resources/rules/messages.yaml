@@ -12,13 +12,14 @@ tests:
       - series: carillon_dropped_total{job="c", node="a", cause="slow-reader"}
         values: 0+1x30
     promql_expr_test:
-      - eval_time: 5m
+      - eval_time: 0m
         expr: ALERTS{alertstate="firing"}
         exp_samples: []
       - eval_time: 20m
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="queue-full", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonQos0Dropped", alertstate="firing", job="c", node="a", cause="slow-reader", severity="warning"}', value: 1}
 
   - name: messages that can't be stored
     interval: 1m
@@ -75,6 +76,18 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonQueuesGrow", alertstate="firing", node="a", severity="warning"}', value: 1}
+    alert_rule_test:
+      - eval_time: 2h
+        alertname: CarillonQueuesGrow
+        exp_alerts:
+          - exp_labels: {node: a, severity: warning}
+            exp_annotations:
+              summary: Queues of a will fill the disk
+              description: At the last hour's growth rate, session queues will need 304.7kiB in a day, which exceeds the free space.
+              panel: Storage / In queues
+              runbook: >-
+                Find abandoned sessions with `carillonctl session list --state offline --sort bytes` and delete them, or
+                lower the limits in mqtt.queue and mqtt.sessionExpiryMax.
 
   - name: a sink that falls behind, and one whose target refuses messages
     interval: 1m
@@ -124,3 +137,93 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonWorkQueueStalled", alertstate="firing", job="c", queue="stalled", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonWorkQueueHasDeadLetters", alertstate="firing", job="c", queue="failing", severity="warning"}', value: 1}
+
+  - name: each loss counter alerts at its first increase, even before its first scrape
+    interval: 1m
+    input_series:
+      - series: carillon_dropped_total{job="c", node="a", cause="too-large"}
+        values: _x6 1x80
+      - series: carillon_dropped_total{job="c", node="a", cause="not-allowed"}
+        values: 0x5 1x80
+      - series: carillon_dropped_total{job="c", node="a", cause="offline-qos0"}
+        values: 0+120x10 1200x75
+      - series: carillon_queue_left_total{job="c", node="a", outcome="dropped-no-group-member"}
+        values: 0x5 1x80
+      - series: carillon_queue_left_total{job="c", node="a", outcome="dropped-session-ended"}
+        values: 0x5 1x80
+      - series: carillon_delayed_rejected_total{job="c", node="a", cause="not-authorized"}
+        values: 0x5 1x80
+      - series: carillon_mqttsn_dropped_total{job="c", node="a"}
+        values: 0x5 1x80
+      - series: carillon_peer_oversized_total{job="c", node="a", peer="b"}
+        values: 0x5 1x80
+      - series: carillon_sink_lost_total{job="c", node="a", sink="s"}
+        values: 0x5 1x80
+    promql_expr_test:
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="too-large", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="no-group-member", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="delayed", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="mqttsn", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="peer-oversized", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="s", severity="warning"}', value: 1}
+      - eval_time: 70m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+
+  - name: high delivery latency
+    interval: 1m
+    input_series:
+      - series: carillon_delivery_seconds_bucket{job="c", node="a", le="1"}
+        values: 0+5x30
+      - series: carillon_delivery_seconds_bucket{job="c", node="a", le="2.5"}
+        values: 0+10x30
+      - series: carillon_delivery_seconds_bucket{job="c", node="a", le="+Inf"}
+        values: 0+10x30
+    promql_expr_test:
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 20m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonDeliverySlow", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+
+  - name: high canary latency
+    interval: 1m
+    input_series:
+      - series: carillon_canary_seconds_bucket{job="c", node="a", le="1"}
+        values: 0+5x30
+      - series: carillon_canary_seconds_bucket{job="c", node="a", le="2.5"}
+        values: 0+10x30
+      - series: carillon_canary_seconds_bucket{job="c", node="a", le="+Inf"}
+        values: 0+10x30
+    promql_expr_test:
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 20m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonCanarySlow", alertstate="firing", job="c", severity="warning"}', value: 1}
+
+  - name: the canary fails once, and later all the time
+    interval: 1m
+    input_series:
+      - series: carillon_canary_probes_total{job="c", node="a", shard="0", outcome="failure"}
+        values: 0 1x9 7+6x10
+      - series: carillon_canary_probes_total{job="c", node="a", shard="0", outcome="success"}
+        values: 0+6x10 60x10
+    promql_expr_test:
+      - eval_time: 4m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 18m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonCanaryFailing", alertstate="firing", job="c", severity="critical"}', value: 1}

@@ -160,3 +160,22 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonClockWrong", alertstate="firing", node="b", severity="warning"}', value: 1}
+
+  - name: a crash loop, and stale metadata
+    interval: 1m
+    input_series:
+      - series: carillon_build_info{job="c", node="a"}
+        values: 1x20
+      - series: process_start_time_seconds{job="c", node="a"}
+        values: 0+60x20
+      - series: carillon_metadata_stale_shards{job="c", node="a"}
+        values: 2x20
+    promql_expr_test:
+      - eval_time: 3m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 10m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNodeRestarting", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMetadataStale", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}

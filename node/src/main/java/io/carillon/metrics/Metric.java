@@ -31,6 +31,10 @@ public enum Metric {
     ADMIN_NOT_ALLOWED(COUNTER, "admin.refused", "cause", "not-allowed", "Rejected admin API calls"),
 
     READY(GAUGE, "ready", "1 while the node is ready; otherwise /health/ready reports the cause"),
+    API_TOKEN_EXPIRY(
+            GAUGE,
+            "api.token.expiry.timestamp.seconds",
+            "Earliest expiry of the API tokens issued for over 14 days, in Unix time; 0 if there is none"),
     CERTIFICATE_EXPIRY(
             GAUGE,
             "certificate.expiry.timestamp.seconds",
@@ -60,6 +64,10 @@ public enum Metric {
 
     CLIENTS_CONNECTED(GAUGE, "clients.connected", "Connected clients"),
     CONNECTS_ACCEPTED(COUNTER, "connects", "outcome", "accepted", "CONNECTs by outcome"),
+    CONNECTS_UNAVAILABLE(
+            COUNTER,
+            "connects.unavailable",
+            "CONNECTs rejected as server unavailable or server busy; a part of those refused"),
     CONNECTS_REFUSED(COUNTER, "connects", "outcome", "refused", "CONNECTs by outcome"),
     CONNECT_TIMEOUTS(COUNTER, "connects", "outcome", "timeout", "CONNECTs by outcome"),
     LOGINS_ACCEPTED(COUNTER, "logins", "outcome", "accepted", "Password logins by outcome"),
@@ -226,6 +234,12 @@ public enum Metric {
             "cause",
             "not-authorized",
             "Delayed messages that were rejected, or dropped when due"),
+    WORK_QUEUE_REJECTED(
+            COUNTER, "work.queue.rejected", "Publishes rejected because a work queue was full"),
+    QUEUE_RESERVE_USED(
+            COUNTER,
+            "queue.reserve.messages",
+            "Wills, delayed messages and events that a full queue stored in mqtt.queue.reserveBytes"),
     HANDOVER_MESSAGES(
             GAUGE,
             "shared.handover.messages",

@@ -1,6 +1,7 @@
 package io.carillon.node;
 
 import io.carillon.admin.backup.LastBackup;
+import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
@@ -200,6 +201,10 @@ public final class Broker implements AutoCloseable {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
             parts.add("space reclaimer", SpaceReclaimer.start(disk));
             StoreMetrics.count(counted, disk, core.shards(), config);
+        }
+        if (config.admin().enabled()) {
+            counted.read(
+                    Metric.API_TOKEN_EXPIRY, () -> StoredTokens.earliestExpiry(core.metadata()));
         }
         Counters.memory(counted, config.memory());
         LoginMetrics.count(counted, core.access().logins());

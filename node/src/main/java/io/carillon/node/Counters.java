@@ -34,6 +34,7 @@ final class Counters {
                     Map.entry(Metric.CONNECTIONS_OPENED, NetCount.CONNECTIONS_OPENED),
                     Map.entry(Metric.CONNECTS_ACCEPTED, NetCount.CONNECTS_ACCEPTED),
                     Map.entry(Metric.CONNECTS_REFUSED, NetCount.CONNECTS_REFUSED),
+                    Map.entry(Metric.CONNECTS_UNAVAILABLE, NetCount.CONNECTS_UNAVAILABLE),
                     Map.entry(Metric.CONNECT_TIMEOUTS, NetCount.CONNECT_TIMEOUTS),
                     Map.entry(Metric.SUBSCRIPTIONS_AUTOMATIC, NetCount.AUTO_SUBSCRIPTIONS),
                     Map.entry(Metric.DELAYED_INVALID, NetCount.DELAYS_INVALID),
@@ -53,7 +54,6 @@ final class Counters {
                             NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED),
                     Map.entry(Metric.DROPPED_POISON_TOPIC, NetCount.DROPPED_POISON_TOPIC),
                     Map.entry(Metric.DROPPED_TOO_LARGE, NetCount.DROPPED_TOO_LARGE),
-                    Map.entry(Metric.DROPPED_SLOW_READER, NetCount.DROPPED_SLOW_READER),
                     Map.entry(Metric.IN_FLIGHT_TRANSIENT, NetCount.IN_FLIGHT));
 
     private Counters() {}
@@ -83,6 +83,11 @@ final class Counters {
                                 deliveryLoops.count(NetCount.SHARED_REASSIGNED)
                                         + shards.sharedReassigned.sum())
                 .read(Metric.CLIENTS_CONNECTED, clients)
+                .read(
+                        Metric.DROPPED_SLOW_READER,
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_SLOW_READER)
+                                        + shards.droppedSlowReader.sum())
                 .read(
                         Metric.DROPPED_NOT_ALLOWED,
                         () ->
@@ -230,6 +235,8 @@ final class Counters {
                 .read(Metric.HANDOVER_MESSAGES, shards.handoverMessages::get)
                 .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
                 .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum)
+                .read(Metric.WORK_QUEUE_REJECTED, shards.jobsRejected::sum)
+                .read(Metric.QUEUE_RESERVE_USED, shards.reserveUsed::sum)
                 .read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)
                 .read(Metric.PUBLISHES_DUPLICATE, shards.duplicates::sum)

@@ -2,13 +2,9 @@ package io.carillon.dashboards;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.testing.Commands;
-import io.carillon.testing.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,40 +15,30 @@ final class AlertRulesIT {
 
     @Test
     void areSound() {
-        promtool("check", Project.files(Project.RULES));
+        Rules.promtool("check", Project.files(Project.RULES));
     }
 
     @Test
     void fireWhenTheyShould() {
-        promtool("test", Project.files(Project.RULE_TESTS));
+        Rules.promtool("test", Project.files(Project.RULE_TESTS));
     }
 
-    /** Whoever is woken up is told what is wrong and what to do; and each alert has a test. */
     @Test
-    void sayWhatToDo() throws IOException {
-        for (Path file : Project.files(Project.RULES)) {
-            String tests = Files.readString(Project.RULE_TESTS.resolve(file.getFileName()));
-            List<Source> alerts =
-                    Source.read(file).list("groups").stream()
-                            .flatMap(group -> group.list("rules").stream())
-                            .toList();
-            assertTrue(!alerts.isEmpty(), file.toString());
-            for (Source alert : alerts) {
-                String name = alert.text("alert");
-                assertTrue(tests.contains("alertname=\"" + name + "\""), name + " has no test");
-                assertTrue(alert.part("labels").text("severity").matches("warning|critical"), name);
-                Source annotations = alert.part("annotations");
-                Stream.of("summary", "description", "runbook")
-                        .forEach(key -> assertTrue(!annotations.text(key).isBlank(), name));
-            }
+    void eachHasATestAPanelAndARunbook() throws IOException {
+        StringBuilder tests = new StringBuilder(Files.readString(Project.DRILLS));
+        for (Path file : Project.files(Project.RULE_TESTS)) {
+            tests.append(Files.readString(file).replace("Carillon", ""));
         }
-    }
-
-    private static void promtool(String verb, List<Path> files) {
-        List<String> command = new ArrayList<>();
-        command.add(InstalledProgram.find("promtool", "prometheus").toString());
-        command.addAll(List.of(verb, "rules"));
-        files.forEach(file -> command.add(file.toString()));
-        Commands.run("", command);
+        for (Source alert : Rules.alerts()) {
+            String name = alert.text("alert");
+            assertTrue(
+                    tests.indexOf('"' + name.replace("Carillon", "") + '"') >= 0,
+                    name + " has no test");
+            assertTrue(alert.part("labels").text("severity").matches("warning|critical"), name);
+            assertTrue(!Rules.panelQueries(name).isEmpty(), name);
+            Source annotations = alert.part("annotations");
+            Stream.of("summary", "description", "runbook")
+                    .forEach(key -> assertTrue(!annotations.text(key).isBlank(), name));
+        }
     }
 }

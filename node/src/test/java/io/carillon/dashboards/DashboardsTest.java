@@ -7,10 +7,28 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Fails when a dashboard is not what its text says. */
 final class DashboardsTest {
+    @Test
+    void everySelectorIsLimitedToTheChosenCluster() {
+        Pattern unlimited =
+                Pattern.compile(
+                        "\\b((carillon|jvm|process)_\\w+|up|ALERTS)\\b(?!\\{job=\"\\$job\")|vector\\(");
+        for (Path file : Project.files(Project.SOURCES)) {
+            Source dashboard = Source.parse(JsonText.of(Dashboard.of("any", Source.read(file))));
+            assertEquals(
+                    List.of(),
+                    dashboard.list("panels").stream()
+                            .flatMap(panel -> panel.list("targets").stream())
+                            .map(target -> target.text("expr"))
+                            .filter(unlimited.asPredicate())
+                            .toList());
+        }
+    }
+
     @Test
     void areUpToDate() throws IOException {
         List<Path> expected = new ArrayList<>();

@@ -32,13 +32,13 @@ final class GrafanaSchemaIT {
         String wrong =
                 Files.readString(Project.DASHBOARDS.resolve("overview.json"))
                         .replace("\"graphTooltip\"", "\"graphToolTip\"")
-                        .replace("\"area\"", "\"areas\"")
+                        .replace("\"absolute\"", "\"absolutely\"")
                         .replace("\"lineWidth\"", "\"lineWeight\"");
         Path file = Files.writeString(folder.resolve("wrong.json"), wrong);
 
         String said = assertThrows(HarnessException.class, () -> check(List.of(file))).toString();
 
-        for (String mistake : List.of("graphToolTip", "areas", "lineWeight")) {
+        for (String mistake : List.of("graphToolTip", "absolutely", "lineWeight")) {
             assertTrue(said.contains(mistake), said);
         }
     }

@@ -1,7 +1,6 @@
 package io.carillon.dashboards;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,12 +98,18 @@ final class Panel {
                                 .and("tooltip", Fields.of("mode", "multi").and("sort", "desc")));
     }
 
+    /** An instant query, because a range query would keep showing a dead node's last value. */
     private static Fields stat(Source panel, Fields common) {
-        return common.and("targets", targets(panel, "time_series"))
+        Fields now =
+                target(0, panel.text("query"), "time_series")
+                        .and("instant", true)
+                        .and("range", false);
+        return common.and("targets", List.of(now.map()))
                 .and(
                         "fieldConfig",
                         config(
                                 Fields.of("unit", panel.text("unit", "short"))
+                                        .and("mappings", List.of(noData().map()))
                                         .and("color", Fields.of("mode", "thresholds"))
                                         .and(
                                                 "thresholds",
@@ -114,26 +119,40 @@ final class Panel {
                         "options",
                         Fields.of(
                                         "reduceOptions",
-                                        Fields.of("calcs", List.of("lastNotNull"))
+                                        Fields.of("calcs", List.of("last"))
                                                 .and("fields", "")
                                                 .and("values", false))
                                 .and("colorMode", "value")
-                                .and("graphMode", "area")
+                                .and("graphMode", "none")
                                 .and("textMode", "value"));
     }
 
-    /** Colours from some value on; the first one is for all below the next. */
+    private static Fields noData() {
+        Fields result = Fields.of("text", "No data").and("color", "text");
+        return Fields.of("type", "special")
+                .and("options", Fields.of("match", "null+nan").and("result", result));
+    }
+
+    /** Colors from some value on. Missing data gets the base color, so that is never green. */
     private static List<@Nullable Object> steps(Source panel) {
         List<@Nullable Object> steps = new ArrayList<>();
-        for (Iterator<Map.Entry<String, Object>> each = panel.entries("steps").iterator();
-                each.hasNext(); ) {
-            Map.Entry<String, Object> step = each.next();
-            Double from = steps.isEmpty() ? null : Double.valueOf(step.getKey());
-            steps.add(Fields.of("color", step.getValue()).and("value", from).map());
+        String base =
+                panel.has("steps")
+                                && panel.entries("steps")
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .getValue()
+                                        .equals("red")
+                        ? "red"
+                        : "text";
+        steps.add(Fields.of("color", base).and("value", null).map());
+        for (Map.Entry<String, Object> step : panel.entries("steps").toList()) {
+            steps.add(
+                    Fields.of("color", step.getValue())
+                            .and("value", Double.valueOf(step.getKey()))
+                            .map());
         }
-        return steps.isEmpty()
-                ? List.of(Fields.of("color", "text").and("value", null).map())
-                : steps;
+        return steps;
     }
 
     private static Fields heatmap(Source panel, Fields common) {

@@ -21,6 +21,8 @@ final class Project {
     static final Path SOURCES = NODE.resolve("src/test/resources/dashboards");
     static final Path SCHEMA_CHECK = NODE.resolve("src/test/browser/dashboards/schema.mjs");
     static final Path RULE_TESTS = NODE.resolve("src/test/resources/rules");
+    static final Path DRILLS =
+            NODE.resolve("src/test/java/io/carillon/admin/http/AlertDrillsIT.java");
 
     private Project() {}
 

@@ -71,6 +71,13 @@ final class Prometheus implements AutoCloseable {
                 .until(() -> query("up == 1").size() == targets.size());
     }
 
+    /** A query as Grafana sends it. */
+    static String interpolate(String query, String rateInterval) {
+        return query.replace("$job", JOB)
+                .replace("$node", ".+")
+                .replace("$__rate_interval", rateInterval);
+    }
+
     private void requireAlive() throws IOException {
         if (!process.isAlive()) {
             throw new AssertionError("Prometheus has ended: " + Files.readString(output));

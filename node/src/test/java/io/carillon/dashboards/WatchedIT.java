@@ -12,10 +12,13 @@ import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.Transport;
+import io.carillon.testing.Carillonctl;
+import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.RunningCluster;
 import io.carillon.testing.cluster.WithClusters;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,17 +30,21 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real Prometheus looks at three nodes with some traffic: whatever dashboards and alerts ask for
- * is there.
+ * is there. The cluster drills share these nodes.
  */
 @Tag("programs")
 @WithClusters
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class WatchedIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int HTTP_PORT = 9464;
@@ -45,20 +52,69 @@ final class WatchedIT {
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
     private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
-    /** No listener has one here. */
-    private static final String CERTIFICATE = "carillon_certificate_expiry_timestamp_seconds";
+    /** Features that these nodes don't use; AlertDrillsIT covers their alerts and panels. */
+    private static final Pattern UNUSED =
+            Pattern.compile("carillon_(certificate|api_token|identity_provider|bridge)_");
 
     /** With an idle sink and work queue, so that their series exist. */
     @RegisterExtension
     static final RunningCluster THREE =
             RunningCluster.onLoopback(
                     3,
+                    "canary.enabled=true",
+                    "canary.interval=1s",
                     "workQueues.idle.filter=idle/#",
                     "sinks.idle.topics=idle/#",
                     "sinks.idle.http.url=http://<host>:" + HTTP_PORT + "/idle");
 
     @AutoClose private final Clients clients = new Clients();
     @TempDir Path folder;
+
+    /** First, because the other test leaves a large backlog. */
+    @Test
+    @Order(1)
+    void aRollingRestartIsQuietAndALostQuorumRaisesOneAlert() throws Exception {
+        Cluster cluster = THREE.cluster().awaitCalm();
+        Drill drill =
+                new Drill(
+                        () ->
+                                cluster.nodes().stream()
+                                        .map(
+                                                node ->
+                                                        new InetSocketAddress(
+                                                                node.host().address(), HTTP_PORT))
+                                        .toList());
+        drill.hold(5);
+        for (ClusterNode node : cluster.nodes()) {
+            node.terminate();
+            exchange(cluster.others(node).getFirst());
+            drill.hold(2);
+            cluster.start().awaitCalm();
+            drill.hold(1);
+        }
+        drill.hold(40).quiet(54);
+
+        cluster.node(1).kill();
+        cluster.node(2).kill();
+        drill.until("cluster_nodes", count -> count == 1)
+                .until("ready", count -> count == 0)
+                .until("peer_up", count -> count == 0);
+        assertEquals(
+                List.of(0.0, 0.0),
+                List.copyOf(cluster.node(0).series("carillon_peer_up").values()));
+        drill.hold(80).fired(79, "NoMajority");
+
+        cluster.node(1).launch();
+        cluster.node(1).awaitReady();
+        drill.until("ready", count -> count == 2)
+                .until("shards_led", count -> count == Cluster.SHARDS)
+                .until("metadata_stale_shards", count -> count == 0)
+                .hold(30)
+                .fired(25, "NodeDown");
+
+        cluster.start().awaitCalm();
+        drill.hold(3).quiet(3).verify(folder);
+    }
 
     @Test
     void whatIsAskedForIsThere() throws Exception {
@@ -70,6 +126,8 @@ final class WatchedIT {
                 new Prometheus(folder, targets, Project.files(Project.RULES))) {
             THREE.cluster().awaitCalm(); // else one may not be ready for a moment
             THREE.cluster().nodes().forEach(this::exchange);
+            new Carillonctl(THREE.node(0).adminAddress(), folder)
+                    .expect("", "cluster", "backup", folder.resolve("backup").toString());
             borrow(THREE.cluster().node(0));
             dashboardsShowSomething(prometheus);
             Set<String> names = new HashSet<>(prometheus.names());
@@ -125,6 +183,7 @@ final class WatchedIT {
         for (Path file : Project.files(Project.DASHBOARDS)) {
             Source.read(file).list("panels").forEach(panel -> open.addAll(panel.list("targets")));
         }
+        open.removeIf(target -> UNUSED.matcher(target.text("expr")).find());
         assertTrue(open.size() > 50, "only " + open.size() + " queries");
         await().atMost(DEADLINE)
                 .pollInterval(Duration.ofSeconds(1))
@@ -145,7 +204,7 @@ final class WatchedIT {
     /** True if a query has a number for its table, or lines with the labels of its legend. */
     private static boolean draws(Prometheus prometheus, Source target)
             throws IOException, InterruptedException {
-        String query = asked(target.text("expr"));
+        String query = Prometheus.interpolate(target.text("expr"), "1m");
         if (target.has("instant")) {
             return prometheus.query(query).stream().anyMatch(Double::isFinite);
         }
@@ -155,21 +214,8 @@ final class WatchedIT {
                         .map(label -> label.group(1))
                         .toList();
         List<Source> lines = prometheus.lines(query);
-        // A line without any label is the zero that stands in until there is another.
-        List<Source> named =
-                lines.stream()
-                        .filter(line -> labels.isEmpty() || !line.fields().isEmpty())
-                        .toList();
-        return !named.isEmpty()
-                && named.stream().allMatch(line -> labels.stream().allMatch(line::has));
-    }
-
-    /** A query as Grafana sends it. */
-    private static String asked(String expression) {
-        return expression
-                .replace("$job", Prometheus.JOB)
-                .replace("$node", ".+")
-                .replace("$__rate_interval", "1m");
+        return !lines.isEmpty()
+                && lines.stream().allMatch(line -> labels.stream().allMatch(line::has));
     }
 
     private static void everyNameIsDocumented(Set<String> names) throws IOException {
@@ -191,7 +237,7 @@ final class WatchedIT {
             Matcher name = NAME.matcher(rule.text("query"));
             while (name.find()) {
                 assertTrue(
-                        names.contains(name.group()) || name.group().equals(CERTIFICATE),
+                        names.contains(name.group()) || UNUSED.matcher(name.group()).find(),
                         () -> name.group() + " is not there: " + rule);
             }
         }

@@ -86,7 +86,9 @@ final class BackupValuesIT {
                 backup: {enabled: true, claimName: c, tokenSecretName: t, staleAfterHours: 3}
                 """;
 
-        assertFalse(Chart.render(folder, metrics).objects().toString().contains("BackupStale"));
+        String withoutBackup = Chart.render(folder, metrics).objects().toString();
+        assertFalse(withoutBackup.contains("BackupStale"));
+        assertTrue(withoutBackup.contains("or absent(up{job=\\\"iot/carillon\\\"}))"));
         assertTrue(
                 Chart.render(folder, metrics + backup)
                         .objects()

@@ -48,6 +48,8 @@ final class DistributionIT {
                         "lib/java-home.sh",
                         "conf/carillon.yaml",
                         "docs/README.md",
+                        "monitoring/rules/node.yaml",
+                        "monitoring/dashboards/overview.json",
                         "LICENSE")) {
             assertTrue(Files.isRegularFile(DISTRIBUTION.resolve(file)), file);
         }

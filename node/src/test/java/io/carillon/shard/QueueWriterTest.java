@@ -212,6 +212,8 @@ class QueueWriterTest {
         client.channel.congested = true;
         node.publish("a", "2", QoS.AT_MOST_ONCE);
         node.run();
+        assertEquals(1, node.metrics.droppedSlowReader.sum());
+        node.run();
         client.channel.congested = false;
         node.publish("a", "3", QoS.AT_MOST_ONCE);
         assertEquals(List.of("publish a=3 q0"), client.take());

@@ -13,6 +13,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class StoredTokens implements ApiTokens {
     public static final MetadataTable TABLE = MetadataTable.global("api-tokens");
     static final int FORMAT = 1;
+
+    /** A token issued for at most this long is meant to expire. */
+    private static final Duration SHORT_LIVED = Duration.ofDays(14);
 
     private final MetadataStore store;
     private final InstantSource clock;
@@ -77,6 +81,20 @@ public final class StoredTokens implements ApiTokens {
         }
         return token.flatMap(
                 each -> role(each.getRole()).map(role -> new Holder(name, role, each.getUser())));
+    }
+
+    /** The earliest expiry of a long-lived token in Unix time, even if it has passed; else 0. */
+    public static long earliestExpiry(MetadataStore store) {
+        return store.local(TABLE).values().stream()
+                .map(row -> decode(row).getToken())
+                .filter(token -> token.getInvalidated().isEmpty())
+                .filter(
+                        token ->
+                                token.getExpires().getSeconds() - token.getCreated().getSeconds()
+                                        > SHORT_LIVED.toSeconds())
+                .mapToLong(token -> token.getExpires().getSeconds())
+                .min()
+                .orElse(0);
     }
 
     static Optional<Role> role(String word) {

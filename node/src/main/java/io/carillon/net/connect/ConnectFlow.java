@@ -337,6 +337,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     @Override
     public Packet closingPacket(ReasonCode reason, String cause) {
         connection.count(NetCount.CONNECTS_REFUSED);
+        if (reason == ReasonCode.SERVER_UNAVAILABLE || reason == ReasonCode.SERVER_BUSY) {
+            connection.count(NetCount.CONNECTS_UNAVAILABLE);
+        }
         ReasonCode told = inConnack(reason);
         return Connack.refused(told, ReasonStrings.reasonString(told, cause));
     }

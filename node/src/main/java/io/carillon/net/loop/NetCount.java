@@ -8,6 +8,7 @@ public enum NetCount {
     /** Clients that were let in and have gone. */
     CLIENTS_GONE,
     CONNECTS_REFUSED,
+    CONNECTS_UNAVAILABLE,
     /** No CONNECT came, or its authentication took too long. */
     CONNECT_TIMEOUTS,
     KEEP_ALIVE_TIMEOUTS,

@@ -8,6 +8,7 @@ import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.messaging.ReplicaEvents;
+import io.carillon.cluster.ownership.Ownership;
 import io.carillon.cluster.protocol.HealthProtocol;
 import io.carillon.cluster.protocol.RouteProtocol;
 import io.carillon.cluster.replication.raft.RaftLog;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class ClusterMetrics {
+    private static final LinkStats NO_LINK =
+            new LinkStats(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new Durations());
+
     private final PeerLinks links;
     private final RaftLog<?> log;
     private final ReplicaEvents replicas;
@@ -99,8 +103,8 @@ public final class ClusterMetrics {
     }
 
     /** The numbers of which there is one for each peer, or for each shard. */
-    public List<Table> tables() {
-        return tables(this::linksByPeer, this::replicasByShard);
+    List<Table> tables(Supplier<List<Ownership>> shards) {
+        return tables(() -> linksByPeer(shards.get()), this::replicasByShard);
     }
 
     /** The same of any source. */
@@ -248,8 +252,16 @@ public final class ClusterMetrics {
                         ReplicaStats::comparisons);
     }
 
-    private Map<String, LinkStats> linksByPeer() {
+    /** A node that is down has no link, but is reported for as long as it holds a replica. */
+    private Map<String, LinkStats> linksByPeer(List<Ownership> shards) {
         Map<String, LinkStats> rows = new TreeMap<>();
+        Members joined = members;
+        if (joined != null) {
+            for (Ownership shard : shards) {
+                shard.voters().forEach(voter -> rows.put(voter.node().name(), NO_LINK));
+            }
+            rows.remove(joined.self().name());
+        }
         links.stats().forEach((peer, stats) -> rows.put(peer.name(), stats));
         return rows;
     }

@@ -236,7 +236,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public List<Table> tables() {
-        return core.figures().tables();
+        return core.figures().tables(() -> core.leaders().all());
     }
 
     @Override

@@ -15,6 +15,9 @@ public final class ShardMetrics {
     public final LongAdder queueFull = new LongAdder();
     public final LongAdder droppedExpired = new LongAdder();
     public final LongAdder droppedOffline = new LongAdder();
+    public final LongAdder droppedSlowReader = new LongAdder();
+    public final LongAdder jobsRejected = new LongAdder();
+    public final LongAdder reserveUsed = new LongAdder();
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();
     public final LongAdder sharedReassigned = new LongAdder();

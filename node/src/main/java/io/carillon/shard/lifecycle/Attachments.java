@@ -69,7 +69,6 @@ public final class Attachments {
         barrier.asks(request.clientId(), request.caller());
         Client client = sessions.find(request.clientId());
         if (client != null && !client.kind().acceptsConnection()) {
-            shard.metrics().refused.increment();
             request.channel()
                     .refused(
                             ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
@@ -79,7 +78,6 @@ public final class Attachments {
             return;
         }
         if (client != null && isAnothers(client, request.principal())) {
-            shard.metrics().refused.increment();
             request.channel()
                     .refused(
                             ReasonCode.NOT_AUTHORIZED,

@@ -24,8 +24,11 @@ final class JobWriter {
                         .onExpiring(publication.message());
         DurableSession session = queue.session();
         ExpiredMessages.makeRoom(shard, queue, job.bytes());
-        if (!reserve && session.outbox().isFullFor(job.bytes())) {
-            return null;
+        if (session.outbox().isFullFor(job.bytes())) {
+            if (!reserve) {
+                return null;
+            }
+            shard.metrics().reserveUsed.increment();
         }
         Queued queued =
                 session.outbox()

@@ -67,25 +67,33 @@ final class Placement {
 
     /** Whether the receiver is a protected queue that has no room for the message. */
     boolean rejects(Publication publication, Target target, DurableSubscriber queue) {
-        if (!queue.isProtected()
-                || !publication.qos().min(target.qos()).acknowledged()
-                || mayUseReserve(publication, queue)) {
+        if (!queue.isProtected() || !publication.qos().min(target.qos()).acknowledged()) {
             return false;
         }
-        Outbox outbox = queue.session().outbox();
+        if (mayUseReserve(publication, queue)) {
+            if (lacksRoom(publication, queue)) {
+                shard.metrics().reserveUsed.increment();
+            }
+            return false;
+        }
         ExpiredMessages.makeRoom(shard, queue, publication.message().bytes());
         PublisherBrake brake = queue.brake();
-        // An empty queue takes a message of any size, or it would reject that one forever.
         brake.rejecting =
                 (brake.rejecting && shard.loans().isCrowded(queue))
-                        || (outbox.isFullFor(publication.message().bytes())
-                                && outbox.size().messages() > 0
-                                && !shard.loans().mayBorrow(queue));
+                        || lacksRoom(publication, queue);
         if (brake.rejecting) {
             shard.metrics().refused.increment();
             drop(queue.client(), publication, publication.qos(), DropRecord.Reason.NOT_STORED);
         }
         return brake.rejecting;
+    }
+
+    /** An empty queue takes a message of any size, or it would reject that one forever. */
+    private boolean lacksRoom(Publication publication, DurableSubscriber queue) {
+        Outbox outbox = queue.session().outbox();
+        return outbox.isFullFor(publication.message().bytes())
+                && outbox.size().messages() > 0
+                && !shard.loans().mayBorrow(queue);
     }
 
     /** The broker's own messages wait at the tail of a full queue, where they delay no others. */
@@ -249,6 +257,12 @@ final class Placement {
                             queue,
                             publication,
                             declared && mayUseReserve(publication, queue)))) {
+                // Without a receipt no publisher learns of the rejection, so the message is lost.
+                if (declared && receipt != null) {
+                    shard.metrics().jobsRejected.increment();
+                } else {
+                    shard.metrics().queueFull.increment();
+                }
                 if (declared) {
                     rejectedBy(queue, Reason.WORK_QUEUE_FULL);
                 } else {
@@ -274,15 +288,16 @@ final class Placement {
             } else if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
                 queue.brake().rejecting = true;
                 sink.refused++;
+                shard.metrics().refused.increment();
                 rejectedBy(queue, Reason.SINK_FULL);
             } else {
                 sink.dropped++;
+                shard.metrics().queueFull.increment();
             }
         }
 
         private boolean isPlaced(DurableSubscriber queue, @Nullable Queued queued) {
             if (queued == null) {
-                shard.metrics().queueFull.increment();
                 drop(queue.client(), publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
                 return false;
             }
@@ -332,7 +347,7 @@ final class Placement {
                     effects.flush();
                     seen(publication, client);
                 } else {
-                    shard.metrics().droppedOffline.increment();
+                    shard.metrics().droppedSlowReader.increment();
                     drop(client, publication, qos, DropRecord.Reason.SLOW_READER);
                     missed(publication, client, session);
                 }

@@ -32,8 +32,11 @@ final class SinkWriter {
                         publication.publisherId(),
                         principal == null ? null : principal.userName());
         Message copy = stamp.on(publication.message());
-        if (!reserve && session.outbox().isFullFor(copy.bytes())) {
-            return null;
+        if (session.outbox().isFullFor(copy.bytes())) {
+            if (!reserve) {
+                return null;
+            }
+            shard.metrics().reserveUsed.increment();
         }
         Queued queued =
                 session.outbox()

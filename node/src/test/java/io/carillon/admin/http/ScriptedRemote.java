@@ -38,6 +38,8 @@ final class ScriptedRemote implements AutoCloseable {
     final List<String> accepted = new CopyOnWriteArrayList<>();
     final List<Packet> acknowledgements = new CopyOnWriteArrayList<>();
     final AtomicInteger rejections = new AtomicInteger();
+    final AtomicInteger connections = new AtomicInteger();
+    volatile boolean down;
     volatile Function<String, ReasonCode> verdict = _ -> ReasonCode.SUCCESS;
 
     private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
@@ -57,7 +59,10 @@ final class ScriptedRemote implements AutoCloseable {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
                 connection = socket;
-                read(socket);
+                connections.incrementAndGet();
+                if (!down) {
+                    read(socket);
+                }
             } catch (IOException | MalformedPacket _) {
                 // The bridge reconnects.
             }

@@ -1,0 +1,279 @@
+package io.carillon.admin.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.carillon.dashboards.Drill;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.testing.RawClient;
+import io.carillon.testing.UserClient;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Causes failures in a standalone node. Their alerts, and no others, fire, stay and resolve. */
+@Tag("programs")
+final class AlertDrillsIT extends AccessFixture {
+    private final Drill drill = new Drill(() -> List.of(node.broker().httpAddress().orElseThrow()));
+
+    @Test
+    void aNodeDiesAndItsTargetVanishes() throws Exception {
+        start();
+        assertTrue(publishes("a"));
+        drill.hold(5).quiet(5);
+        stop();
+        drill.hold(3).tilesShowAnOutage().hold(130).fired(130, "NodeDown");
+        drill.vanish(80).fired(75, "TargetsVanished");
+        start();
+        drill.hold(2).quiet(2).verify(folder);
+    }
+
+    @Test
+    void theIdentityProviderIsDown() throws Exception {
+        try (FakeProvider provider = new FakeProvider()) {
+            provider.down = true;
+            start("auth.jwt.issuer=" + provider.url(), "auth.jwt.audience=mqtt");
+            String token = provider.sign(provider.claims("ann"));
+            drill.until("identity_provider_keys_age_seconds", age -> age > 0)
+                    .repeat(30, () -> assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token)))
+                    .fired(24, "LoginsFailing", "IdentityProviderDown")
+                    .hold(12 * 60)
+                    .fired(20, "IdentityProviderDown", "SigningKeysExpiring");
+            provider.down = false;
+            drill.until("identity_provider_up", up -> up == 1)
+                    .repeat(3, () -> assertEquals(ReasonCode.SUCCESS, login("", token)))
+                    .quiet(3)
+                    .verify(folder);
+        }
+    }
+
+    @Test
+    void everyLoginIsRejected() throws Exception {
+        start("auth.allowAnonymous=false");
+        String secret = device("ann");
+        drill.repeat(
+                        30,
+                        () -> {
+                            for (int i = 0; i < 10; i++) {
+                                assertTrue(login(null, null).isError());
+                            }
+                        })
+                .fired(15, "LoginsRejected");
+        drill.repeat(10, () -> assertEquals(ReasonCode.SUCCESS, login("ann", secret)))
+                .quiet(3)
+                .verify(folder);
+    }
+
+    @Test
+    void oneMessageIsLostAfterHarmlessEvents() throws Exception {
+        start(
+                "mqtt.queue.maxMessages=1",
+                "mqtt.queue.policy=drop-oldest",
+                "auth.allowAnonymous=true");
+        subscribeAndLeave("billing", "a");
+        new UserClient(mqtt(), "owned", "ann", device("ann"), 600, null).accepted().close();
+        drill.repeat(
+                        15,
+                        () -> {
+                            ok("POST publish/a?qos=0", "offline");
+                            try (UserClient other =
+                                    new UserClient(mqtt(), "owned", null, null, 600, null)) {
+                                assertEquals(ReasonCode.NOT_AUTHORIZED, other.answer());
+                            }
+                        })
+                .quiet(15);
+        assertTrue(publishes("a") && publishes("a"));
+        drill.hold(55).fired(55, "MessagesDropped").hold(10).quiet(3).verify(folder);
+    }
+
+    @Test
+    void aWorkQueueFillsAndUsesItsReserve() throws Exception {
+        start("workQueues.q.filter=jobs", "workQueues.q.maxMessages=1");
+        assertTrue(publishes("jobs"));
+        drill.until("work_queue_oldest_age_seconds", age -> age > 0)
+                .repeat(10, () -> assertFalse(publishes("jobs")))
+                .fired(7, "WorkQueueFull")
+                .hold(15)
+                .fired(9, "WorkQueueStalled");
+        new UserClient(mqtt(), "dying", null, null, 0, "jobs").accepted().close();
+        drill.until("work_queue_messages", count -> count == 2);
+        try (RawClient worker = RawClient.ofOneConnection("worker", MqttVersion.V5)) {
+            worker.connect(mqtt());
+            worker.subscribe("$share/q/jobs", QoS.AT_LEAST_ONCE);
+            receive(worker, 2);
+            drill.until("work_queue_messages", count -> count == 0);
+        }
+        drill.hold(55).fired(55, "QueueReserveInUse").hold(10).quiet(3).verify(folder);
+    }
+
+    @Test
+    void aSharedHandoverIsStuck() throws Exception {
+        start("mqtt.queue.maxMessages=1");
+        subscribeAndLeave("leaving", "$share/g/a");
+        subscribeAndLeave("staying", "$share/g/a");
+        assertTrue(publishes("a") && publishes("a"));
+        command("", "session delete leaving --yes");
+        drill.until("shared_handover_messages", count -> count == 1)
+                .hold(30)
+                .fired(20, "SharedHandoverStuck");
+        try (RawClient member = node.subscriber("$share/g/a")) {
+            receive(member, 1);
+            drill.until("shared_handover_messages", count -> count == 0)
+                    .hold(2)
+                    .quiet(2)
+                    .verify(folder);
+        }
+    }
+
+    @Test
+    void aSinkFailsFillsAndThenRejectsAMessage() throws Exception {
+        AtomicInteger status = new AtomicInteger(503);
+        HttpServer target =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        target.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(status.get(), -1);
+                    exchange.close();
+                });
+        target.start();
+        try {
+            start(
+                    "sinks.s.topics=a",
+                    "sinks.s.queue.maxMessages=1",
+                    "sinks.s.maxRetryDelay=1s",
+                    "sinks.s.http.url=http://127.0.0.1:" + target.getAddress().getPort());
+            assertTrue(publishes("a"));
+            drill.until("sink_failing_queues", count -> count > 0)
+                    .until("sink_oldest_age_seconds", age -> age > 0)
+                    .hold(20)
+                    .fired(15, "SinkDown")
+                    .repeat(10, () -> assertFalse(publishes("a")))
+                    .fired(7, "SinkDown", "MessagesRefused");
+            status.set(400);
+            drill.until("sink_dead_letter_queue_messages", count -> count == 1)
+                    .until("sink_failing_queues", count -> count == 0)
+                    .hold(55)
+                    .fired(45, "SinkMissesMessages", "SinkHasDeadLetters");
+            status.set(200);
+            command("", "sink dead-letters replay s");
+            drill.until("sink_dead_letter_queue_messages", count -> count == 0)
+                    .until("sink_waiting_messages", count -> count == 0)
+                    .hold(10)
+                    .quiet(3)
+                    .verify(folder);
+        } finally {
+            target.stop(0);
+        }
+    }
+
+    @Test
+    void aBridgeIsDownAndThenItsRemoteRejectsAMessage() throws Exception {
+        try (ScriptedRemote remote = new ScriptedRemote(MqttVersion.V5)) {
+            remote.down = true;
+            start(
+                    "bridges.b.remotes=127.0.0.1:" + remote.port(),
+                    "bridges.b.topics=a out 1",
+                    "bridges.b.maxRetryDelay=1s");
+            drill.repeat(
+                            50,
+                            () -> {
+                                int attempts = remote.connections.get();
+                                drill.until("bridge_failures_total", count -> count > attempts);
+                            })
+                    .fired(44, "BridgeDown");
+            remote.down = false;
+            drill.until("bridge_connected", up -> up == 1).hold(2).quiet(2);
+            remote.verdict = _ -> ReasonCode.NOT_AUTHORIZED;
+            assertTrue(publishes("a"));
+            drill.until("bridge_refused_total", count -> count == 1)
+                    .hold(55)
+                    .fired(55, "BridgeMissesMessages")
+                    .hold(10)
+                    .quiet(3)
+                    .verify(folder);
+        }
+    }
+
+    @Test
+    void theDiskIsFull() throws Exception {
+        start("storage.diskFreeMin=" + (folder.toFile().getTotalSpace() >> 20) + "MiB");
+        try (UserClient client = connect(null, null)) {
+            drill.until("disk_full", full -> full == 1)
+                    .repeat(20, () -> assertFalse(client.publishes("a", true)))
+                    .fired(19, "DiskFull");
+        }
+        start();
+        drill.hold(10).quiet(10).verify(folder);
+    }
+
+    @Test
+    void aCertificateAndAnApiTokenExpire() throws Exception {
+        writeCertificate(30);
+        start(
+                "listeners.tls.type=mqtts",
+                "listeners.tls.bind=127.0.0.1:0",
+                "listeners.tls.tls.certificate=" + folder.resolve("server.pem"),
+                "listeners.tls.tls.privateKey=" + folder.resolve("server.key"));
+        command("", "token issue brief read --ttl 1h");
+        command("", "token issue lasting read --ttl 30d");
+        drill.hold(2)
+                .quiet(2)
+                .skip(Duration.ofDays(20))
+                .hold(5)
+                .fired(5, "CertificateEnds")
+                .skip(Duration.ofDays(10).minusMinutes(15))
+                .hold(20)
+                .fired(20, "CertificateEnds", "ApiTokenExpiring");
+        writeCertificate(90);
+        command("", "cert reload");
+        ok("DELETE tokens/lasting", "");
+        drill.hold(2).quiet(2).verify(folder);
+    }
+
+    private void writeCertificate(int days) throws Exception {
+        X509Bundle bundle =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=server")
+                        .notAfter(Instant.now().plus(Duration.ofDays(days)))
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned();
+        Files.writeString(folder.resolve("server.pem"), bundle.getCertificatePEM());
+        Files.writeString(folder.resolve("server.key"), bundle.getPrivateKeyPEM());
+    }
+
+    private boolean publishes(String topic) throws IOException {
+        try (UserClient client = connect(null, null)) {
+            return client.publishes(topic);
+        }
+    }
+
+    private void subscribeAndLeave(String clientId, String filter) throws IOException {
+        try (RawClient client = RawClient.durable(clientId, MqttVersion.V5)) {
+            client.connect(mqtt());
+            client.subscribe(filter, QoS.AT_LEAST_ONCE);
+            client.disconnect();
+        }
+        drill.until("sessions_connected", count -> count == 0);
+    }
+
+    private static void receive(RawClient client, int messages) throws IOException {
+        for (int i = 0; i < messages; i++) {
+            assertTrue(client.poll(UserClient.DEADLINE).isPresent());
+        }
+    }
+}
