@@ -472,6 +472,17 @@ workQueues:
     #maxMessages: 1000000
     # The same in bytes
     #maxBytes: 1GiB
+    # Overflow policy: reject (publishers get an error), slow (backpressure first) or drop (the queue misses messages)
+    #whenFull: reject
+    # Backoff after the first failed delivery; it doubles with each further one
+    #retryDelay: 0
+    # Limit up to which the backoff doubles
+    #maxRetryDelay: 5m
+    #workers:
+      # Users that may work on the queue; without users and groups, any client that may subscribe
+      #users: resizer
+      # Groups whose members may work on the queue
+      #groups: backend
 
 # Bridges to other brokers, by name.
 bridges:

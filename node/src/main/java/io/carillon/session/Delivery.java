@@ -1,8 +1,8 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param retain the retain flag that the client sees
  * @param subscriptionIdentifiers never to be written to
  * @param share where it goes if this client cannot take it, or null if it is for this client alone
- * @param job hears how the delivery ended, for a message of a work queue
+ * @param job is set for a message of a work queue
  */
 public record Delivery(
         Message message,
@@ -21,11 +21,9 @@ public record Delivery(
         int[] subscriptionIdentifiers,
         @Nullable Share share,
         @Nullable Job job) {
-    /** Told once, unless the connection closes first. */
+    /** Receives the PUBACK of a job. */
     public interface Job {
-        void acknowledged(ReasonCode reason);
-
-        void notSent(DropListener.Cause cause);
+        void acknowledged(Puback ack);
     }
 
     public Delivery(

@@ -394,6 +394,11 @@ public final class Outbox {
         leave(queued.seq(), queued.bytes(), exit, effects);
     }
 
+    /** Removes a message that {@link #peek} has returned, by its position and size. */
+    public void removePeeked(long seq, int messageBytes, QueueExit exit, Effects effects) {
+        leave(seq, messageBytes, exit, effects);
+    }
+
     /** All messages below this place were removed. */
     public void removedBelow(long seq) {
         droppedSeq = Math.max(droppedSeq, seq);

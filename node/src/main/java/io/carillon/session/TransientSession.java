@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import java.util.ArrayList;
@@ -151,6 +152,16 @@ public final class TransientSession {
         return window.hasRoom() ? open(delivery) : null;
     }
 
+    /**
+     * Opens a job in a window that has room. Its work queue keeps the payload, so this does not.
+     */
+    public Publish openJob(Message message, int[] identifiers, Delivery.Job job) {
+        Message empty = Message.of(message.topic(), new byte[0]);
+        int packetId =
+                window.open(new Delivery(empty, QoS.AT_LEAST_ONCE, false, identifiers, null, job));
+        return new Publish(message, QoS.AT_LEAST_ONCE, false, false, packetId, identifiers, 0);
+    }
+
     private Publish open(Delivery delivery) {
         return new Publish(
                 delivery.message(),
@@ -185,7 +196,7 @@ public final class TransientSession {
             }
             Delivery.Job job = sent.delivery().job();
             if (job != null) {
-                job.acknowledged(puback.reason());
+                job.acknowledged(puback);
             }
             window.close(sent);
         }

@@ -175,10 +175,11 @@ record LeaderDeadLetters(ShardContext shard, Sessions sessions) {
         boolean mayOverfill =
                 queue.kind() == QueueKind.SINK
                         ? sinkIsBlocked
-                        : letters.isFull() && !outbox.limits().dropOldest();
+                        : (letters.isFull() || isOverfilled(outbox))
+                                && !outbox.limits().dropOldest();
         int count = 0;
         for (Letter letter : page) {
-            Message message = letter.rejected().message();
+            Message message = withoutExpiry(letter.rejected().message());
             if (letter.rejected().origin() == Origin.REMOTE) {
                 continue;
             }
@@ -199,6 +200,17 @@ record LeaderDeadLetters(ShardContext shard, Sessions sessions) {
             count++;
         }
         return new Progress(count, page.getLast().entry().seq() + 1, false);
+    }
+
+    /** True after the first page of a replay that began with two full queues. */
+    private static boolean isOverfilled(Outbox queue) {
+        return queue.size().messages() > queue.limits().messagesMax()
+                || queue.size().bytes() > queue.limits().bytesMax();
+    }
+
+    /** Otherwise the queue would drop an old dead letter that was reported as replayed. */
+    private static Message withoutExpiry(Message message) {
+        return new Message(message.topic(), message.payload(), message.properties(), Message.NEVER);
     }
 
     Progress purge(String queueId, long fromSeq, long toSeq) {

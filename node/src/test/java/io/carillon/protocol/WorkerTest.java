@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import java.io.IOException;
@@ -42,6 +43,9 @@ final class WorkerTest {
         Peer second = NODE.connect(MqttVersion.V3_1_1, "second");
         second.subscribe(FILTER, QoS.AT_LEAST_ONCE);
         first.send(new Unsubscribe(1, List.of(FILTER), UserProperties.NONE));
+        first.expect(Unsuback.class);
+        second.expectNothing();
+        first.disconnect();
         second.expectMessage("open");
         second.expectNothing();
     }

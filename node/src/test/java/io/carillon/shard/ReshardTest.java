@@ -345,6 +345,18 @@ class ReshardTest {
     }
 
     @Test
+    void aJobKeepsItsDeliveryCount() throws IOException {
+        node = TestNode.start(oldShards, WorkQueueTest.settings(Strategy.ROUND_ROBIN, oldShards));
+        node.publish("t", "bad", QoS.AT_LEAST_ONCE);
+        WorkQueueTest.worker(node).leave();
+        List<byte[]> backup = snapshot();
+        node = TestNode.start(newShards, WorkQueueTest.settings(Strategy.ROUND_ROBIN, newShards));
+        restore(backup);
+        WorkQueueTest.worker(node).leave();
+        assertEquals(1, WorkQueueTest.replay(node));
+    }
+
+    @Test
     void deadLettersFollowTheirSink() throws IOException {
         SinkSession sink = TestSinks.session("s");
         TestSinks.enrol(node, sink, "a");

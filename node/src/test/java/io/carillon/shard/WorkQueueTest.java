@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dispatch, redelivery and dead letters of a work queue. */
 class WorkQueueTest {
@@ -46,7 +47,18 @@ class WorkQueueTest {
 
     private static WorkQueueSpec spec(String filter, Strategy strategy, int inflight, int shards) {
         return WorkQueueSpec.of(
-                new WorkQueueConfig("q", filter, strategy, inflight, 60_000, 2, 600, 1 << 20),
+                new WorkQueueConfig(
+                        "q",
+                        filter,
+                        strategy,
+                        inflight,
+                        60_000,
+                        2,
+                        600,
+                        1 << 20,
+                        new WorkQueueConfig.Retry(0, 1_000),
+                        WorkQueueConfig.WhenFull.REJECT,
+                        null),
                 id -> Shards.number(id, shards));
     }
 
@@ -77,7 +89,7 @@ class WorkQueueTest {
     @Test
     void onlyTheMessageThatStopsWorkersBecomesADeadLetter() {
         publish(3);
-        worker(node).vanish();
+        worker(node).leave();
         TestClient hanging = worker(node);
         node.advanceSeconds(59);
         assertNull(hanging.channel.closed);
@@ -89,6 +101,27 @@ class WorkQueueTest {
         assertEquals(1, status().deadLetters());
         assertEquals(1, replay(node));
         assertEquals(List.of("t=0"), healthy.takeMessages());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acknowledge", "purge", "delete"})
+    void failureRowsLeaveWithTheirJobs(String exit) {
+        publish(3);
+        int rows = node.rows(Spaces.COUNTERS).size();
+        worker(node).leave();
+        assertEquals(rows + 3, node.rows(Spaces.COUNTERS).size());
+        var _ =
+                switch (exit) {
+                    case "purge" ->
+                            node.shards.adminCommit(
+                                    "$queue/q", leader -> leader.purge("$queue/q", 10, 100));
+                    case "delete" ->
+                            node.shards.adminCommit(
+                                    "$queue/q", leader -> leader.delete("$queue/q", "test"));
+                    default -> worker(node).takeMessages();
+                };
+        node.advanceSeconds(2);
+        assertEquals(rows, node.rows(Spaces.COUNTERS).size());
     }
 
     @Test

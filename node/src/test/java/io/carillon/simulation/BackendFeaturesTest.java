@@ -38,7 +38,10 @@ class BackendFeaturesTest {
                     600_000,
                     1_000,
                     100_000,
-                    1 << 24);
+                    1 << 24,
+                    new WorkQueueConfig.Retry(0, 1_000),
+                    WorkQueueConfig.WhenFull.REJECT,
+                    null);
     private static final ShardFeatures FEATURES =
             new ShardFeatures(
                     new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24),

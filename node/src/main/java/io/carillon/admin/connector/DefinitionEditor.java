@@ -11,6 +11,7 @@ import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.ConnectorKey;
 import io.carillon.api.v1.DeleteConnectorRequest;
 import io.carillon.api.v1.PutConnectorRequest;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.KeyTable;
 import io.carillon.config.schema.Types;
 import io.carillon.config.sink.SinkConfig;
@@ -97,6 +98,11 @@ final class DefinitionEditor<C> {
         Definition<C> stored = row.flatMap(definitions::parse).orElse(null);
         Definition<C> next = validate(name, request.getConfig(), stored, isPatch);
         requireSameParallel(next, stored, queues);
+        for (String key : next.settings().keySet()) {
+            if (WorkQueueConfig.needsLevel3(name, kind.prefix(name) + key)) {
+                MetadataCalls.require(store.features(), FeatureLevel.V3, "a work queue's " + key);
+            }
+        }
 
         Set<String> changed =
                 changedKeys(stored == null ? Map.of() : stored.settings(), next.settings());

@@ -6,11 +6,23 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
+import io.carillon.config.schema.ValueType;
 import io.carillon.config.schema.Values;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The keys {@code workQueues.NAME.*}: a shared subscription group that owns its queue. */
+/**
+ * The keys {@code workQueues.NAME.*}: a shared subscription group that owns its queue.
+ *
+ * @param workers null if any client that may subscribe may work on it
+ */
 public record WorkQueueConfig(
         String name,
         String filter,
@@ -19,13 +31,38 @@ public record WorkQueueConfig(
         long ackTimeoutMillis,
         int deliveriesMax,
         int messagesMax,
-        long bytesMax) {
+        long bytesMax,
+        Retry retry,
+        WhenFull whenFull,
+        @Nullable Workers workers) {
     /** How a worker is chosen for a message. */
     public enum Strategy {
         ROUND_ROBIN,
         LEAST_LOADED,
         STICKY_TOPIC,
-        STICKY_PUBLISHER
+        STICKY_PUBLISHER;
+
+        public boolean isSticky() {
+            return this == STICKY_TOPIC || this == STICKY_PUBLISHER;
+        }
+    }
+
+    /** The overflow policy. */
+    public enum WhenFull {
+        REJECT,
+        SLOW,
+        DROP
+    }
+
+    /** The backoff after the first failed delivery, and the limit up to which it doubles. */
+    public record Retry(long delayMillis, long delayMillisMax) {}
+
+    /** The clients that may work on a queue. */
+    public record Workers(List<String> users, List<String> groups) {
+        public boolean include(@Nullable String user, Set<String> memberOf) {
+            return (user != null && users.contains(user))
+                    || !Collections.disjoint(memberOf, groups);
+        }
     }
 
     private static final KeyGroup KEYS = new KeyGroup();
@@ -71,12 +108,52 @@ public record WorkQueueConfig(
                     MqttKeys.QUEUE_MAX_BYTES.type(),
                     "1GiB",
                     "The same in bytes");
+    private static final Key<WhenFull> WHEN_FULL =
+            KEYS.of(
+                    "workQueues.*.whenFull",
+                    Types.choice(WhenFull.class),
+                    "reject",
+                    "Overflow policy: reject (publishers get an error), slow (backpressure first) or drop (the queue misses messages)");
+    private static final Key<Long> RETRY_DELAY =
+            KEYS.of(
+                    "workQueues.*.retryDelay",
+                    Units.millis("0s", "1d"),
+                    "0",
+                    "Backoff after the first failed delivery; it doubles with each further one");
+    private static final Key<Long> RETRY_DELAY_MAX =
+            KEYS.of(
+                    "workQueues.*.maxRetryDelay",
+                    Units.millis("1s", "1d"),
+                    "5m",
+                    "Limit up to which the backoff doubles");
+    private static final ValueType<List<String>> NAMES =
+            Types.list(
+                    Types.text(
+                            Pattern.compile("\\P{Cntrl}{1,256}"), "a name of 1 to 256 characters"));
+    private static final Key<List<String>> USERS =
+            KEYS.optional(
+                    "workQueues.*.workers.users",
+                    NAMES,
+                    "resizer",
+                    "Users that may work on the queue; without users and groups, any client that may subscribe");
+    private static final Key<List<String>> GROUPS =
+            KEYS.optional(
+                    "workQueues.*.workers.groups",
+                    NAMES,
+                    "backend",
+                    "Groups whose members may work on the queue");
 
     public static final Section SECTION =
             Section.of(
                     "workQueues",
                     "Shared subscription groups with a queue of their own, by name. Set the same on all nodes.",
                     KEYS);
+
+    /** Whether release 5675f2ef would ignore a stored definition that has this key. */
+    public static boolean needsLevel3(String name, String path) {
+        return Stream.of(WHEN_FULL, RETRY_DELAY, RETRY_DELAY_MAX, USERS, GROUPS)
+                .anyMatch(key -> key.path(name).equals(path));
+    }
 
     public static Map<String, WorkQueueConfig> from(Values values, Problems problems) {
         Map<String, WorkQueueConfig> all = new TreeMap<>();
@@ -99,6 +176,8 @@ public record WorkQueueConfig(
                             + FILTER.path(name)
                             + " to a topic filter without $share/, such as jobs/#");
         }
+        Optional<List<String>> users = values.find(USERS, USERS.path(name));
+        Optional<List<String>> groups = values.find(GROUPS, GROUPS.path(name));
         return new WorkQueueConfig(
                 name,
                 filter,
@@ -107,6 +186,13 @@ public record WorkQueueConfig(
                 values.find(ACK_TIMEOUT, ACK_TIMEOUT.path(name)).orElseThrow(),
                 values.find(DELIVERIES, DELIVERIES.path(name)).orElseThrow(),
                 values.find(MESSAGES, MESSAGES.path(name)).orElseThrow(),
-                values.find(BYTES, BYTES.path(name)).orElseThrow());
+                values.find(BYTES, BYTES.path(name)).orElseThrow(),
+                new Retry(
+                        values.find(RETRY_DELAY, RETRY_DELAY.path(name)).orElseThrow(),
+                        values.find(RETRY_DELAY_MAX, RETRY_DELAY_MAX.path(name)).orElseThrow()),
+                values.find(WHEN_FULL, WHEN_FULL.path(name)).orElseThrow(),
+                users.isEmpty() && groups.isEmpty()
+                        ? null
+                        : new Workers(users.orElse(List.of()), groups.orElse(List.of())));
     }
 }

@@ -1,5 +1,7 @@
 package io.carillon.mqtt.packet;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -64,6 +66,21 @@ public final class MessageProperties {
     /** The properties as on the wire, without a length before them; never to be written to. */
     public byte[] encoded() {
         return encoded;
+    }
+
+    /** These properties, followed by a short user property. */
+    public MessageProperties plus(String name, String value) {
+        byte[] key = name.getBytes(StandardCharsets.UTF_8);
+        byte[] text = value.getBytes(StandardCharsets.UTF_8);
+        return new MessageProperties(
+                ByteBuffer.allocate(encoded.length + 5 + key.length + text.length)
+                        .put(encoded)
+                        .put((byte) 0x26)
+                        .putShort((short) key.length)
+                        .put(key)
+                        .putShort((short) text.length)
+                        .put(text)
+                        .array());
     }
 
     public boolean isEmpty() {

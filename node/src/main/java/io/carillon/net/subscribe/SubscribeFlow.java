@@ -1,7 +1,9 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Identity;
 import io.carillon.auth.acl.FilterTemplate;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
@@ -21,6 +23,7 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.WorkQueueSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -157,7 +160,17 @@ public final class SubscribeFlow {
                             .inBrackets());
             return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
         }
-        if (broker.features().shards().workQueues().joinedBy(filter) != null) {
+        WorkQueueSpec queue = broker.features().shards().workQueues().joinedBy(filter);
+        if (queue != null) {
+            if (!mayWork(client.identity(), queue.config())) {
+                connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
+                LOG.info(
+                        "client {} at {} may not subscribe to {}: it is not in the work queue's workers.users or workers.groups",
+                        client.id(),
+                        connection.address(),
+                        filter);
+                return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
+            }
             if (isDurable || !qos.acknowledged()) {
                 return unsupported(
                         ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
@@ -173,6 +186,11 @@ public final class SubscribeFlow {
                         options.retainAsPublished(),
                         options.retainHandling());
         return new SubscribeCommand.Granted(new Subscription(filter, granted, identifier));
+    }
+
+    static boolean mayWork(Identity identity, WorkQueueConfig queue) {
+        WorkQueueConfig.Workers workers = queue.workers();
+        return workers == null || workers.include(identity.userName(), identity.groups());
     }
 
     /** [MQTT-4.13.1-1] [MQTT3-4.8.0-1] SUBACK refuses what is a filter and not accepted. */

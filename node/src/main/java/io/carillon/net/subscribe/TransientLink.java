@@ -16,6 +16,7 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ConnectionInfo;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.ReceiveQuota;
+import io.carillon.record.DisconnectReason;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.session.TransientSession;
@@ -120,6 +121,13 @@ public final class TransientLink implements SessionLink {
         }
     }
 
+    /** Called before {@link #ended}. */
+    public void leaveWorkQueues(DisconnectReason reason) {
+        if (subscriptions != null) {
+            subscriptions.ended(reason);
+        }
+    }
+
     /** For operators. */
     public ConnectionInfo.Transient describe(Predicate<Subscription> wanted) {
         return new ConnectionInfo.Transient(
@@ -152,9 +160,7 @@ public final class TransientLink implements SessionLink {
     @Override
     public void ended(Detach end) {
         subscriber.poison().closed(end.dropWill());
-        if (subscriptions != null) {
-            subscriptions.ended();
-        }
+
         subscriber.ended();
         broker.sessions().execute(client.id(), client.attachment(), end);
     }

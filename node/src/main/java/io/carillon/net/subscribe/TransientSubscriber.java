@@ -53,6 +53,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private final TransientSession session;
     private final PoisonWatch poison;
     private @Nullable RetainedFeed retained;
+    private @Nullable JobFeed jobs;
+    private boolean jobWentLast;
     private volatile boolean online = true;
     private volatile boolean stalled;
     private volatile boolean crowded;
@@ -93,7 +95,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     void renew(Identity renewed) {
         identity = renewed;
         filtered = true;
-        permission = null;
+        permission().renew(renewed);
     }
 
     Identity identity() {
@@ -258,10 +260,24 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 null);
     }
 
-    /** A message of a work queue, whose leader bounds how many there are. */
-    void deliverJob(Delivery delivery) {
-        session.add(delivery);
-        sendWaiting();
+    JobFeed jobs() {
+        if (jobs == null) {
+            jobs = new JobFeed();
+        }
+        return jobs;
+    }
+
+    /** Changes whenever the client's permissions may have changed. */
+    long permissionGeneration() {
+        return permission().generation();
+    }
+
+    /** Sends a job for which the window has room, or returns why the client cannot receive it. */
+    DropListener.@Nullable Cause writeJob(Message message, int[] identifiers, Delivery.Job job) {
+        if (message.expired(nowMillis())) {
+            return DropListener.Cause.EXPIRED;
+        }
+        return write(session.openJob(message, identifiers, job));
     }
 
     /** Says why the message is dropped, or null. */
@@ -346,17 +362,29 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     /** Sends QoS 1 and 2 messages as far as the client and the channel take them. */
     private void sendWaiting() {
-        while (session.waiting() > 0 && !connection.out().congested()) {
+        while ((session.waiting() > 0 || jobs != null) && !connection.out().congested()) {
+            // Jobs and other messages take turns, so that neither starves.
+            if (!jobWentLast && sendJob()) {
+                continue;
+            }
             Publish next = session.next(nowMillis());
-            if (next == null) {
+            if (next != null) {
+                jobWentLast = false;
+                write(next);
+            } else if (!sendJob()) {
                 break;
             }
-            write(next);
         }
         account();
     }
 
-    private void write(Publish packet) {
+    private boolean sendJob() {
+        boolean sent = jobs != null && !session.isWindowFull() && jobs.sendNext();
+        jobWentLast |= sent;
+        return sent;
+    }
+
+    private DropListener.@Nullable Cause write(Publish packet) {
         DropListener.Cause drop =
                 mayGet(packet.message().topic())
                         ? transmit(packet)
@@ -366,6 +394,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         } else {
             session.unsendable(packet.packetId(), drop);
         }
+        return drop;
     }
 
     private long nowMillis() {
@@ -456,10 +485,6 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             }
         }
         dropped(delivery.message(), delivery.qos(), cause);
-        Delivery.Job job = delivery.job();
-        if (job != null) {
-            job.notSent(cause);
-        }
     }
 
     private void skipForAWhile() {

@@ -11,6 +11,7 @@ import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
+import io.carillon.record.DisconnectReason;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.session.SubscribeCommand.Granted;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** SUBSCRIBE and UNSUBSCRIBE of a transient session. */
@@ -40,6 +42,9 @@ final class TransientSubscriptions {
 
     /** By filter; null until it subscribes to a work queue. */
     private @Nullable Map<String, WorkerLink> workers;
+
+    /** Unsubscribed workers that still had open jobs. */
+    private List<WorkerLink> draining = List.of();
 
     TransientSubscriptions(
             ClientConnection connection, Broker broker, TransientSubscriber subscriber) {
@@ -142,20 +147,28 @@ final class TransientSubscriptions {
             WorkerLink link = new WorkerLink(connection, broker, subscriber, subscription, queue);
             workers.put(filter, link);
             link.join();
+            link.checkPermission();
+        } else {
+            former.checkPermission();
         }
     }
 
     private void leaveWorkQueue(String filter) {
         WorkerLink link = workers == null ? null : workers.remove(filter);
         if (link != null) {
-            link.leave();
+            link.drain();
+            draining =
+                    Stream.concat(draining.stream(), Stream.of(link))
+                            .filter(each -> !each.hasLeft())
+                            .toList();
         }
     }
 
     /** The connection is closed. */
-    void ended() {
+    void ended(DisconnectReason reason) {
         if (workers != null) {
-            workers.values().forEach(WorkerLink::leave);
+            workers.values().forEach(link -> link.ended(reason));
+            draining.forEach(link -> link.ended(reason));
         }
     }
 

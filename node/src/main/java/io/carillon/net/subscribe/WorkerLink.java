@@ -1,14 +1,18 @@
 package io.carillon.net.subscribe;
 
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.record.DisconnectReason;
 import io.carillon.record.Principal;
 import io.carillon.session.Delivery;
 import io.carillon.session.DropListener;
@@ -16,11 +20,18 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.JobOutcome;
+import io.carillon.shard.api.DeclaredQueues;
+import io.carillon.shard.api.JobReport;
+import io.carillon.shard.api.JobReport.Kind;
 import io.carillon.shard.api.WorkQueueSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Joins a clean session to a work queue. It attaches to the queue's shard like a connection of its
@@ -28,65 +39,115 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 final class WorkerLink implements ClientChannel {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    /** Well below the leader's limit on unconfirmed bytes. */
+    private static final long CONFIRM_BYTES = 256 * 1024;
+
     private final ClientConnection connection;
     private final Broker broker;
     private final TransientSubscriber subscriber;
+    private final JobFeed feed;
     private final Subscription subscription;
     private final String workerId;
     private final int[] identifiers;
-    private final List<Packet> acknowledgements = new ArrayList<>();
+    private final List<Packet> reports = new ArrayList<>();
+    private final RecallMarker recallMarker = new RecallMarker();
+
+    // The jobs from the current leader, oldest first.
+    private final LinkedHashSet<Job> unsent = new LinkedHashSet<>();
+    private final LinkedHashSet<Job> open = new LinkedHashSet<>();
+
+    private List<WorkQueueSpec> declarations = List.of();
+    private WorkQueueConfig config;
     private long attachment;
-    private int leaderChanges;
+    private long unconfirmedBytes;
+    private boolean watchingPermissions;
+    private boolean skipLogged;
+    private boolean draining;
     private boolean left;
 
     /** One delivery. Its packet identifier means something only to the leader that sent it. */
-    private final class Job implements Delivery.Job {
-        private final int leader = leaderChanges;
+    private final class Job implements Delivery.Job, JobFeed.Entry {
         private final int packetId;
+        private final boolean suspect;
+        private @Nullable Message message;
+        private boolean held;
 
-        Job(int packetId) {
-            this.packetId = packetId;
+        Job(Publish packet) {
+            this.packetId = packet.packetId();
+            this.suspect = packet.dup();
+            this.message = packet.message();
         }
 
         @Override
-        public void acknowledged(ReasonCode reason) {
-            if (reason.isError()) {
-                report(JobOutcome.REJECTED, "a worker rejected it: " + reason);
+        public boolean isSuspect() {
+            return suspect;
+        }
+
+        @Override
+        public void send() {
+            Message content = Objects.requireNonNull(message);
+            message = null;
+            unsent.remove(this);
+            long permissions = subscriber.permissionGeneration();
+            DropListener.Cause obstacle =
+                    mayWork()
+                            ? subscriber.writeJob(content, identifiers, this)
+                            : DropListener.Cause.NOT_ALLOWED;
+            unconfirmedBytes += content.bytes();
+            if (held || unconfirmedBytes >= CONFIRM_BYTES) {
+                unconfirmedBytes = 0;
+                report(Kind.SENT, packetId);
+            }
+            if (obstacle == null) {
+                open.add(this);
+                feed.opened(this);
+            } else if (obstacle == DropListener.Cause.NOT_ALLOWED && !mayStay()) {
+                expel();
             } else {
-                report(JobOutcome.DONE, null);
+                report(Kind.SKIPPED, packetId);
+                skipped(obstacle, permissions);
             }
         }
 
         @Override
-        public void notSent(DropListener.Cause cause) {
-            if (cause == DropListener.Cause.NOT_ALLOWED
-                    && !broker.access()
-                            .maySubscribe(
-                                    subscriber.identity(),
-                                    subscription.filter(),
-                                    QoS.AT_LEAST_ONCE)) {
-                // Otherwise it would turn the whole queue into dead letters.
-                close(
-                        ReasonCode.NOT_AUTHORIZED,
-                        "the ACL no longer allows " + subscription.filter());
-            } else {
-                report(
-                        JobOutcome.NOT_SENT,
-                        switch (cause) {
-                            case NOT_ALLOWED -> "the ACL denied its topic";
-                            case TOO_LARGE -> "it was too large for its worker";
-                            default -> null;
-                        });
+        public void acknowledged(Puback ack) {
+            feed.closed();
+            if (open.remove(this)) {
+                report(outcome(ack));
+                leaveIfDrained();
+            } else if (!open.isEmpty()) {
+                // The worker was still busy with a job from a former leader.
+                report(Kind.SENT, open.getFirst().packetId);
             }
         }
 
-        private void report(JobOutcome outcome, @Nullable String cause) {
-            if (leader == leaderChanges && !left) {
-                acknowledgements.add(outcome.encode(packetId, cause));
-                if (acknowledgements.size() == 1) {
-                    post(WorkerLink.this::flush);
-                }
+        private JobReport outcome(Puback ack) {
+            String delay = JobReport.retryAfter(ack);
+            if (delay != null
+                    || (ack.reason() == ReasonCode.QUOTA_EXCEEDED
+                            && config().retry().delayMillis() > 0)) {
+                return new JobReport(Kind.LATER, packetId, Objects.toString(delay, ""));
             }
+            return ack.reason().isError()
+                    ? new JobReport(
+                            Kind.REJECTED, packetId, "a worker rejected it: " + ack.reason())
+                    : new JobReport(Kind.DONE, packetId, "");
+        }
+    }
+
+    /** Waits in place of recalled jobs. */
+    private final class RecallMarker implements JobFeed.Entry {
+        @Override
+        public boolean isSuspect() {
+            return false;
+        }
+
+        @Override
+        public void send() {
+            report(Kind.READY, 0);
         }
     }
 
@@ -99,8 +160,10 @@ final class WorkerLink implements ClientChannel {
         this.connection = connection;
         this.broker = broker;
         this.subscriber = subscriber;
+        this.feed = subscriber.jobs();
         this.subscription = subscription;
         this.workerId = queue.workerId();
+        this.config = queue.config();
         this.identifiers =
                 subscription.identifier() == 0
                         ? Publish.NO_IDENTIFIERS
@@ -109,6 +172,10 @@ final class WorkerLink implements ClientChannel {
 
     Subscription subscription() {
         return subscription;
+    }
+
+    boolean hasLeft() {
+        return left;
     }
 
     void join() {
@@ -124,23 +191,145 @@ final class WorkerLink implements ClientChannel {
                                 this));
     }
 
-    /** Other workers get what is not acknowledged by now. */
-    void leave() {
+    /** The queue's current settings, or its last ones if it was deleted. */
+    private WorkQueueConfig config() {
+        DeclaredQueues declared = broker.features().shards().workQueues();
+        List<WorkQueueSpec> current = declared.all();
+        if (!current.equals(declarations)
+                && declared.joinedBy(subscription.filter()) instanceof WorkQueueSpec queue) {
+            config = queue.config();
+        }
+        declarations = current;
+        return config;
+    }
+
+    void checkPermission() {
+        if (!mayWork()) {
+            expel();
+        }
+    }
+
+    private boolean mayWork() {
+        return SubscribeFlow.mayWork(subscriber.identity(), config());
+    }
+
+    private boolean mayStay() {
+        return mayWork()
+                && broker.access()
+                        .maySubscribe(
+                                subscriber.identity(), subscription.filter(), QoS.AT_LEAST_ONCE);
+    }
+
+    private void expel() {
+        close(
+                ReasonCode.NOT_AUTHORIZED,
+                mayWork()
+                        ? "the ACL no longer allows " + subscription.filter()
+                        : "not in workers.users or workers.groups of work queue " + config.name());
+    }
+
+    private void skipped(DropListener.Cause cause, long permissions) {
+        if (cause != DropListener.Cause.EXPIRED && !skipLogged) {
+            skipLogged = true;
+            LOG.warn(
+                    "work queue {}: client {} cannot receive a job because {}; such jobs wait for another worker",
+                    config.name(),
+                    subscriber.clientId(),
+                    switch (cause) {
+                        case NOT_ALLOWED -> "the ACL denies its topic";
+                        case TOO_LARGE -> "it exceeds the client's Maximum Packet Size";
+                        default -> "the client disconnects on its topic";
+                    });
+        }
+        if (cause == DropListener.Cause.NOT_ALLOWED && !watchingPermissions) {
+            watchPermissions(permissions);
+        }
+    }
+
+    private void watchPermissions(long denied) {
+        watchingPermissions = !left && subscriber.permissionGeneration() == denied;
+        if (watchingPermissions) {
+            var _ =
+                    connection
+                            .deliveryLoop()
+                            .loop()
+                            .schedule(() -> watchPermissions(denied), 1, TimeUnit.SECONDS);
+        } else {
+            report(Kind.PERMISSIONS_CHANGED, 0);
+        }
+    }
+
+    /** Takes no new jobs, and leaves once the open ones are acknowledged. */
+    void drain() {
+        draining = true;
+        report(Kind.DRAINING, 0);
+        returnUnsent();
+        leaveIfDrained();
+    }
+
+    private void leaveIfDrained() {
+        if (draining && open.isEmpty() && !left) {
+            leave();
+        }
+    }
+
+    private void returnUnsent() {
+        unsent.forEach(job -> report(Kind.RETURNED, job.packetId));
+        feed.removeAll(unsent);
+        feed.removeAll(List.of(recallMarker));
+        unsent.clear();
+        post(this::sendWaiting); // they may have held up the jobs of other queues
+    }
+
+    private void sendWaiting() {
+        if (!connection.isClosed()) {
+            subscriber.sendQueued();
+        }
+    }
+
+    /** The connection has closed. Its open jobs have failed, unless none can be the cause. */
+    void ended(DisconnectReason reason) {
+        boolean failed =
+                switch (reason) {
+                    case NORMAL -> !draining;
+                    case CONNECTION_LOST, KEEP_ALIVE_TIMEOUT, TAKEN_OVER, ERROR -> true;
+                    case ADMINISTRATIVE_ACTION, NOT_AUTHORIZED, SERVER_SHUTDOWN, NODE_LOST -> false;
+                };
+        if (failed) {
+            open.forEach(
+                    job -> report(feed.open() == 1 ? Kind.FAILED : Kind.SUSPECTED, job.packetId));
+        }
+        open.clear();
+        drain();
+    }
+
+    private void leave() {
         flush();
         left = true;
         if (attachment != 0) {
-            broker.sessions().execute(workerId, attachment, new SessionCommand.Detach(true, -1));
+            broker.sessions().execute(workerId, attachment, new SessionCommand.Detach(false, -1));
+        }
+    }
+
+    private void report(Kind kind, int packetId) {
+        report(new JobReport(kind, packetId, ""));
+    }
+
+    private void report(JobReport report) {
+        if (!left && attachment != 0) {
+            reports.add(report.encode());
+            if (reports.size() == 1) {
+                post(this::flush);
+            }
         }
     }
 
     private void flush() {
-        if (!acknowledgements.isEmpty()) {
+        if (!reports.isEmpty()) {
             broker.sessions()
                     .execute(
-                            workerId,
-                            attachment,
-                            new SessionCommand.Packets(List.copyOf(acknowledgements)));
-            acknowledgements.clear();
+                            workerId, attachment, new SessionCommand.Packets(List.copyOf(reports)));
+            reports.clear();
         }
     }
 
@@ -163,21 +352,25 @@ final class WorkerLink implements ClientChannel {
     @AnyThread
     @Override
     public void send(List<Packet> packets) {
-        post(
-                () -> {
-                    for (Packet packet : packets) {
-                        if (!left && packet instanceof Publish job) {
-                            subscriber.deliverJob(
-                                    new Delivery(
-                                            job.message(),
-                                            QoS.AT_LEAST_ONCE,
-                                            false,
-                                            identifiers,
-                                            null,
-                                            new Job(job.packetId())));
-                        }
-                    }
-                });
+        post(() -> packets.forEach(this::receive));
+    }
+
+    private void receive(Packet packet) {
+        if (packet instanceof Publish publish && draining) {
+            report(Kind.RETURNED, publish.packetId());
+        } else if (packet instanceof Publish publish) {
+            Job job = new Job(publish);
+            unsent.add(job);
+            feed.add(job);
+            sendWaiting();
+            if (unsent.contains(job)) {
+                job.held = true;
+                report(Kind.HELD, job.packetId);
+            }
+        } else if (packet.equals(JobReport.RECALL) && !draining) {
+            returnUnsent();
+            feed.add(recallMarker);
+        }
     }
 
     @AnyThread
@@ -185,9 +378,11 @@ final class WorkerLink implements ClientChannel {
     public void leaderChanged() {
         post(
                 () -> {
-                    leaderChanges++;
-                    acknowledgements.clear();
+                    returnUnsent();
+                    open.clear();
+                    reports.clear();
                     broker.sessions().leaderChangeSeen(workerId, attachment);
+                    leaveIfDrained();
                 });
     }
 

@@ -7,6 +7,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.QueueExit;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.handover.HoldingQueues;
+import io.carillon.shard.state.JobFailureRows;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.will.StoredSelection;
 import java.util.List;
@@ -33,6 +34,9 @@ final class SessionCleanup {
     /** Begins to clear a session that no client can resume. */
     void clear(DurableSession session) {
         long number = session.row().session();
+        if (QueueKind.of(session.row()) == QueueKind.WORK_QUEUE) {
+            new JobFailureRows(shard, number).deleteAll();
+        }
         List<Queued> page = firstPage(number);
         if (page.isEmpty()) {
             shard.removeSession(number);

@@ -2,6 +2,7 @@ package io.carillon.shard.queue;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
@@ -250,24 +251,27 @@ final class Placement {
             boolean declared =
                     queue.dispatcher != null
                             || !shard.settings().features().workQueues().isComplete();
-            if (!isPlaced(
-                    queue,
-                    JobWriter.offer(
-                            shard,
-                            queue,
-                            publication,
-                            declared && mayUseReserve(publication, queue)))) {
-                // Without a receipt no publisher learns of the rejection, so the message is lost.
-                if (declared && receipt != null) {
-                    shard.metrics().jobsRejected.increment();
-                } else {
-                    shard.metrics().queueFull.increment();
+            WhenFull policy =
+                    queue.dispatcher == null ? WhenFull.REJECT : queue.dispatcher.whenFull();
+            boolean reserve =
+                    declared && policy != WhenFull.DROP && mayUseReserve(publication, queue);
+            if (isPlaced(queue, JobWriter.offer(shard, queue, publication, reserve))) {
+                if (policy == WhenFull.SLOW && !reserve && queue.session().outbox().isCrowded()) {
+                    slowDown(queue);
                 }
-                if (declared) {
-                    rejectedBy(queue, Reason.WORK_QUEUE_FULL);
-                } else {
-                    droppedBy(queue);
-                }
+                return;
+            }
+            boolean rejects = declared && policy != WhenFull.DROP;
+            // Without a receipt no publisher learns of the rejection, so the message is lost.
+            if (rejects && receipt != null) {
+                shard.metrics().jobsRejected.increment();
+            } else {
+                shard.metrics().queueFull.increment();
+            }
+            if (rejects) {
+                rejectedBy(queue, Reason.WORK_QUEUE_FULL);
+            } else if (!declared) {
+                droppedBy(queue);
             }
         }
 

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
+import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.QueueGap;
 import io.carillon.record.RetainedRow;
@@ -161,7 +162,7 @@ public final class Resharder {
                     throw new StorageException(
                             "unknown kind of row; restore with the release that made the backup, or a later one",
                             null);
-            case SUBSCRIPTION, CHUNK, LOAN, GAP, QUEUE_STATE, ORIGIN, DERIVED -> {}
+            case SUBSCRIPTION, CHUNK, LOAN, GAP, JOB_FAILURES, QUEUE_STATE, ORIGIN, DERIVED -> {}
         }
     }
 
@@ -177,6 +178,7 @@ public final class Resharder {
             case QUEUE_STATE -> withNewKey(key, value, this::copyQueueState);
             case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
             case LOAN -> copySessionFeature(key, LoanRow.decode(value).encode());
+            case JOB_FAILURES -> copySessionFeature(key, JobFailures.decode(value).encode());
             case GAP -> copySessionFeature(key, QueueGap.decode(value).encode());
             case ORIGIN -> {
                 exchanges.copyOrigin(shard, key, value);

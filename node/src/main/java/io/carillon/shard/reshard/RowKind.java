@@ -29,6 +29,7 @@ enum RowKind {
     PRESENCE,
     LOAN,
     GAP,
+    JOB_FAILURES,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -84,6 +85,7 @@ enum RowKind {
             case FeatureKeys.PRESENCE -> PRESENCE;
             case FeatureKeys.LOAN -> LOAN;
             case FeatureKeys.GAP -> GAP;
+            case FeatureKeys.JOB_FAILURES -> JOB_FAILURES;
             case FeatureKeys.DELAYED_COUNT,
                     FeatureKeys.DELAYED_TOTALS,
                     FeatureKeys.DELAYED_USER,

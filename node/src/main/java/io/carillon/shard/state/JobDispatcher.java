@@ -1,9 +1,12 @@
 package io.carillon.shard.state;
 
+import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.record.Queued;
 
 /** Reads the session of a work queue, in place of a client. */
 public interface JobDispatcher {
+    WhenFull whenFull();
+
     /** An entry was added, and is not committed yet. */
     void queued(Queued entry);
 

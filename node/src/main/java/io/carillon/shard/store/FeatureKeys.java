@@ -2,6 +2,7 @@ package io.carillon.shard.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
@@ -51,6 +52,9 @@ public record FeatureKeys(int shard) {
 
     /** Session number → {@link QueueGap}; from feature level 3 on. */
     public static final char GAP = 'g';
+
+    /** Session number, position → {@link JobFailures}; from feature level 3 on. */
+    public static final char JOB_FAILURES = 'j';
 
     private static final int PREFIX_BYTES = 4;
 

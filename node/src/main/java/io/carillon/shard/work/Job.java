@@ -1,32 +1,74 @@
 package io.carillon.shard.work;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.record.JobFailures;
 import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A message of a work queue that was read into memory and is not acknowledged yet. */
+/** What the dispatcher knows about an unacknowledged message, whose payload may be only on disk. */
 final class Job {
-    final Queued entry;
+    private static final int OVERHEAD_BYTES = 256;
 
-    /** As it was published. */
-    final Message message;
+    enum State {
+        READY,
+        /** It has failed, and waits for the commit of that and for its backoff. */
+        DELAYED,
+        IN_FLIGHT,
+        /** It waits for room in the dead-letter queue. */
+        DEAD,
+        REMOVED
+    }
+
+    final long seq;
+    final int bytes;
+    final String topic;
+    final String publisher;
+    final long expiresAtMillis;
 
     /** 0 if a leader of an earlier release queued it. */
     final long queuedMillis;
 
-    final String publisher;
-    int failures;
+    State state = State.READY;
+    JobFailures failures = JobFailures.NONE;
 
-    /** Why it is a dead letter, once it is one. */
-    String reason = "";
+    /** The stored message, while {@link JobStore} caches it. */
+    @Nullable Message cached;
+
+    private List<Worker.SkipMark> skippedBy = List.of();
 
     Job(Queued entry) {
         Message stored = Objects.requireNonNull(entry.message());
         Stamp stamp = Stamp.of(stored);
-        this.entry = entry;
-        this.message = Stamp.removeFrom(stored);
+        this.seq = entry.seq();
+        this.bytes = entry.bytes();
+        this.topic = stored.topic().name();
+        this.expiresAtMillis = stored.expiresAtMillis();
         this.queuedMillis = stamp == null ? 0 : stamp.millis();
         this.publisher = stamp == null ? "" : Objects.toString(stamp.client(), "");
+    }
+
+    boolean isWaiting() {
+        return state == State.READY || state == State.DELAYED;
+    }
+
+    /** An estimate, without the cached message. */
+    int heapBytes() {
+        return OVERHEAD_BYTES + topic.length() + publisher.length();
+    }
+
+    boolean mayGoTo(Worker worker) {
+        return !skippedBy.contains(worker.skipMark());
+    }
+
+    void skip(Worker worker) {
+        skippedBy =
+                Stream.concat(
+                                skippedBy.stream().filter(mark -> !mark.obsolete),
+                                Stream.of(worker.skipMark()))
+                        .toList();
     }
 }

@@ -1,5 +1,8 @@
 package io.carillon.shard.work;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.JobFailures;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.session.Outbox;
@@ -8,20 +11,35 @@ import io.carillon.session.QueueSize;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ExpiredMessages;
+import io.carillon.shard.state.JobFailureRows;
 import io.carillon.shard.state.ShardContext;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The stored side of a work queue: its session and that of its dead letters. */
+/** The stored side of a work queue: its session, its jobs' failures and its dead letters. */
 final class JobStore {
     private static final int PAGE_ENTRIES = 256;
     private static final long PAGE_BYTES = 256 * 1024;
+    private static final int EXPIRY_PAGES_MAX = 32;
+    private static final long CACHE_BYTES_MAX = 4L << 20;
 
     private final ShardContext shard;
     private final DurableSubscriber queue;
     private final DurableSubscriber letters;
+    private final JobFailureRows failures;
     private final QueueTail tail = new QueueTail();
+
+    /** What former leaders stored about unread jobs; null until the first read. */
+    private @Nullable NavigableMap<Long, JobFailures> inherited;
+
+    /** The chunk of the last cache miss, which often has the next job too. */
+    private List<Queued> lastChunk = List.of();
+
+    private long cachedBytes;
     private long readSeq;
     private boolean closed;
 
@@ -29,6 +47,7 @@ final class JobStore {
         this.shard = shard;
         this.queue = queue;
         this.letters = letters;
+        this.failures = new JobFailureRows(shard, queue.session().row().session());
     }
 
     /** The sessions stay, but this object must no longer change them. */
@@ -43,36 +62,112 @@ final class JobStore {
     }
 
     QueueSize size() {
-        return outbox(queue).size();
+        return outbox().size();
     }
 
     long deadLetters() {
-        return outbox(letters).size().messages();
+        return letters.session().outbox().size().messages();
     }
 
     void queued(Queued entry) {
         tail.add(entry);
     }
 
-    /** The next committed messages; empty if there are none. */
-    List<Queued> readNext() {
-        long committedSeq = outbox(queue).oldestSeq() + outbox(queue).readable();
+    /** The next committed jobs; empty if there are none. */
+    List<Job> readNext() {
+        List<Queued> page = readPage();
+        if (page.isEmpty()) {
+            return List.of();
+        }
+        NavigableMap<Long, JobFailures> stored = inherited == null ? failures.readAll() : inherited;
+        inherited = stored;
+        readSeq = page.getLast().seq() + 1;
+        List<Job> jobs = new ArrayList<>(page.size());
+        for (Queued entry : page) {
+            Job job = new Job(entry);
+            job.failures = Objects.requireNonNullElse(stored.remove(job.seq), JobFailures.NONE);
+            if (cachedBytes < Math.min(CACHE_BYTES_MAX, shard.settings().memoryBytesMax())) {
+                job.cached = entry.message();
+                cachedBytes += job.bytes;
+            }
+            jobs.add(job);
+        }
+        while (!stored.isEmpty() && stored.firstKey() < readSeq) { // purged or expired while unread
+            failures.delete(stored.firstKey());
+            stored.pollFirstEntry();
+        }
+        return jobs;
+    }
+
+    private List<Queued> readPage() {
+        long committedSeq = outbox().oldestSeq() + outbox().readable();
         List<Queued> page = tail.poll(readSeq, Math.min(committedSeq, readSeq + PAGE_ENTRIES));
         if (page.isEmpty()) {
-            page = outbox(queue).peek(readSeq, PAGE_ENTRIES, PAGE_BYTES);
+            page = outbox().peek(readSeq, PAGE_ENTRIES, PAGE_BYTES);
         }
-        if (page.isEmpty()) { // or its first chunks hold only messages that were read before
-            page = outbox(queue).peek(readSeq, 1, Long.MAX_VALUE);
+        // Its first chunks may hold only messages that were read before.
+        return page.isEmpty() ? outbox().peek(readSeq, 1, Long.MAX_VALUE) : page;
+    }
+
+    /** The stored message of a job that is not purged. It leaves the cache. */
+    Message load(Job job) {
+        Message message = job.cached == null ? findInLastChunk(job) : job.cached;
+        uncache(job);
+        if (message == null) {
+            lastChunk = outbox().peek(job.seq, PAGE_ENTRIES, 1);
+            message = findInLastChunk(job);
         }
-        if (!page.isEmpty()) {
-            readSeq = page.getLast().seq() + 1;
+
+        return Objects.requireNonNull(message, "a job is missing from its queue");
+    }
+
+    private @Nullable Message findInLastChunk(Job job) {
+        for (Queued entry : lastChunk) {
+            if (entry.seq() == job.seq) {
+                return entry.message();
+            }
         }
-        return page;
+        return null;
+    }
+
+    private void uncache(Job job) {
+        cachedBytes -= job.cached == null ? 0 : job.bytes;
+        job.cached = null;
+    }
+
+    void save(Job job, JobFailures next) {
+        job.failures = next;
+        failures.put(job.seq, next);
+    }
+
+    /** Releases what belongs to a job that leaves the queue. */
+    void forget(Job job) {
+        uncache(job);
+        if (job.failures.count() > 0) {
+            failures.delete(job.seq);
+        }
+    }
+
+    /** Autoscalers read the backlog, so this does not wait for the shard's next round of expiry. */
+    void removeExpired() {
+        ExpiredMessages expired = new ExpiredMessages(shard, queue);
+        int pages = 0;
+        while (pages < EXPIRY_PAGES_MAX && expired.removePage()) {
+            pages++;
+        }
     }
 
     /** Tells the queue where it begins now. */
     void trim(@Nullable Job oldest) {
-        outbox(queue).removedBelow(oldest == null ? readSeq : oldest.entry.seq());
+        outbox().removedBelow(oldest == null ? readSeq : oldest.seq);
+        lastChunk = List.of();
+    }
+
+    /** Ends the backpressure of {@code whenFull: slow} once there is room. */
+    void releasePublishers() {
+        if (!outbox().isCrowded()) {
+            queue.brake().release();
+        }
     }
 
     /** False if the message was already read. */
@@ -82,33 +177,31 @@ final class JobStore {
     }
 
     boolean isPurged(Job job) {
-        return job.entry.seq() < outbox(queue).oldestSeq();
+        return job.seq < outbox().oldestSeq();
     }
 
     void remove(Job job, QueueExit exit) {
         if (!isPurged(job)) {
-            outbox(queue).remove(job.entry, exit, effects(queue));
+            outbox().removePeeked(
+                            job.seq, job.bytes, exit, new ClientEffects(shard, queue.client()));
         }
     }
 
     /** False if the dead-letter queue is full. */
-    boolean deadLetter(Job job) {
+    boolean deadLetter(Job job, String reason) {
+        DeadLetterQueue target = new DeadLetterQueue(shard, queue, letters);
         return isPurged(job)
-                || new DeadLetterQueue(shard, queue, letters)
-                        .offer(
-                                Objects.requireNonNull(job.entry.message()),
-                                job.entry.qos(),
+                || (!target.isFull()
+                        && target.offer(
+                                load(job),
+                                QoS.AT_LEAST_ONCE,
                                 false,
-                                job.reason,
+                                reason,
                                 RejectedMessage.Origin.WORK_QUEUE,
-                                () -> remove(job, QueueExit.MOVED));
+                                () -> remove(job, QueueExit.MOVED)));
     }
 
-    private ClientEffects effects(DurableSubscriber of) {
-        return new ClientEffects(shard, of.client());
-    }
-
-    private static Outbox outbox(DurableSubscriber of) {
-        return of.session().outbox();
+    private Outbox outbox() {
+        return queue.session().outbox();
     }
 }

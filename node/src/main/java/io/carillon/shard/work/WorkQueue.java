@@ -1,56 +1,48 @@
 package io.carillon.shard.work;
 
+import io.carillon.config.node.WorkQueueConfig.WhenFull;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.JobFailures;
 import io.carillon.record.Queued;
-import io.carillon.session.QueueExit;
+import io.carillon.record.Stamp;
 import io.carillon.session.QueueSize;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.JobOutcome;
+import io.carillon.shard.api.JobReport;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
-import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ShardContext;
-import java.util.ArrayDeque;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Dispatches one queue to its workers. A message stays stored until a worker acknowledges it, so
- * nothing here needs to survive a failover.
- */
+/** Dispatches one queue to its workers. A job stays stored until a worker acknowledges it. */
 final class WorkQueue implements JobDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final String DELIVERY_COUNT = "delivery-count";
+    private static final String WORKER_LEFT = "its worker left";
 
-    /** How far a sticky strategy looks past the messages of busy workers. */
-    private static final int READ_AHEAD = 1_024;
-
-    private static final long MEMORY_BYTES_MAX = 16L << 20;
+    // A pause after each burst lets sockets and links drain when many workers take large jobs.
+    private static final long BURST_BYTES = 4L << 20;
+    private static final long BURST_PAUSE_MILLIS = 5;
 
     private final ShardContext shard;
     private final JobStore store;
+    private final JobTable jobs;
     private final WorkerPool workers;
-
-    /** All jobs in memory, oldest first. */
-    private final LinkedHashSet<Job> jobs = new LinkedHashSet<>();
-
-    private final TreeMap<Long, Job> waiting = new TreeMap<>();
-
-    /** Dead letters for which there is no room yet. */
-    private final ArrayDeque<Job> dead = new ArrayDeque<>();
-
     private WorkQueueSpec spec;
-    private long bytes;
+
+    /** The workers of the last rebalance; null if one is due. */
+    private @Nullable List<Worker> balanced;
+
+    private long burstBytes;
     private long acknowledged;
     private long redelivered;
     private boolean scheduled;
@@ -60,6 +52,7 @@ final class WorkQueue implements JobDispatcher {
         this.spec = spec;
         this.store = store;
         this.workers = new WorkerPool(spec.config());
+        this.jobs = new JobTable(shard, store, spec.config().strategy(), this::wake);
     }
 
     WorkQueueSpec spec() {
@@ -68,6 +61,10 @@ final class WorkQueue implements JobDispatcher {
 
     /** Applies changed settings; workers keep what they have. */
     void configure(WorkQueueSpec next) {
+        if (next.config().strategy() != spec.config().strategy()) {
+            jobs.changeStrategy(next.config().strategy(), workers.all());
+            balanced = null;
+        }
         if (!next.equals(spec)) {
             spec = next;
             workers.configure(next.config());
@@ -86,6 +83,7 @@ final class WorkQueue implements JobDispatcher {
             former.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
         }
         workers.add(new Worker(attachment, channel, receiveMaximum));
+        balanced = null;
         wake();
     }
 
@@ -94,56 +92,85 @@ final class WorkQueue implements JobDispatcher {
         if (worker == null) {
             return;
         }
-        if (command instanceof SessionCommand.Detach) {
-            leave(worker, "its worker left");
+        if (command instanceof SessionCommand.Detach detach) {
+            // A node of release 5675f2ef sets this flag, and does not report which jobs failed.
+            leave(worker, detach.dropWill() && !store.isGone() ? WORKER_LEFT : null);
         } else if (command instanceof SessionCommand.Packets(var packets) && !store.isGone()) {
             for (Packet packet : packets) {
-                if (packet instanceof Puback ack) {
-                    acknowledge(worker, ack);
+                JobReport report = JobReport.decode(packet);
+                if (report != null) {
+                    apply(worker, report);
                 }
             }
         }
         wake();
     }
 
-    private void acknowledge(Worker worker, Puback ack) {
-        Job job = worker.acknowledge(ack.packetId());
-        if (job == null) {
-            return;
+    private void apply(Worker worker, JobReport report) {
+        switch (report.kind()) {
+            case HELD -> worker.hold(report.packetId());
+            case SENT -> worker.sent(report.packetId());
+            case READY -> worker.ready();
+            case DRAINING -> {
+                worker.drain();
+                balanced = null;
+            }
+            case PERMISSIONS_CHANGED -> {
+                worker.forgetSkips();
+                balanced = null;
+            }
+            case DONE, REJECTED, LATER, SKIPPED, RETURNED, FAILED, SUSPECTED -> {
+                Job job = worker.release(report.packetId());
+                if (job != null) {
+                    settle(worker, job, report);
+                }
+            }
         }
-        workers.unpin(job);
-        switch (JobOutcome.decode(ack)) {
+    }
+
+    private void settle(Worker worker, Job job, JobReport report) {
+        switch (report.kind()) {
             case DONE -> {
                 acknowledged++;
-                store.remove(job, QueueExit.DELIVERED);
-                forget(job);
+                jobs.finish(job);
             }
-            case NOT_SENT ->
-                    requeue(job, Objects.toString(ack.reasonString(), "it could not be sent"));
-            case REJECTED -> { // no other worker may get it [MQTT-4.8.2-6]
-                job.reason = Objects.toString(ack.reasonString(), "a worker rejected it");
-                dead.add(job);
+            case REJECTED -> fail(job, RetryPolicy.rejected(job, report.detail()));
+            case LATER -> fail(job, retries().postponed(job, report.detail()));
+            case FAILED -> fail(job, retries().abandoned(job, true, WORKER_LEFT));
+            case SUSPECTED -> fail(job, retries().abandoned(job, false, WORKER_LEFT));
+            case SKIPPED -> {
+                job.skip(worker);
+                requeue(job);
             }
+            default -> requeue(job);
         }
     }
 
-    /** Only the oldest job counts as failed: the worker may not have looked at the others. */
+    private RetryPolicy retries() {
+        return new RetryPolicy(spec.config(), shard.now());
+    }
+
+    private void fail(Job job, JobFailures failures) {
+        redelivered += failures.deadReason() == null ? 1 : 0;
+        jobs.fail(job, failures);
+    }
+
+    private void requeue(Job job) {
+        redelivered++;
+        jobs.requeue(job);
+    }
+
+    /** A failure counts for the jobs that the worker was sent. */
     private void leave(Worker worker, @Nullable String failure) {
         workers.remove(worker);
-        String blame = failure;
+        balanced = null;
+        Set<Job> held = Set.copyOf(worker.heldJobs());
         for (Job job : worker.jobs()) {
-            requeue(job, blame);
-            blame = null;
-        }
-    }
-
-    private void requeue(Job job, @Nullable String failure) {
-        if (failure != null && ++job.failures >= spec.config().deliveriesMax()) {
-            job.reason = "maxDeliveries reached; the last time, " + failure;
-            dead.add(job);
-        } else {
-            redelivered++;
-            waiting.put(job.entry.seq(), job);
+            if (failure == null || held.contains(job)) {
+                requeue(job);
+            } else {
+                fail(job, retries().abandoned(job, worker.load() - held.size() == 1, failure));
+            }
         }
     }
 
@@ -156,6 +183,11 @@ final class WorkQueue implements JobDispatcher {
     }
 
     @Override
+    public WhenFull whenFull() {
+        return spec.config().whenFull();
+    }
+
+    @Override
     public void queued(Queued entry) {
         store.queued(entry);
     }
@@ -163,9 +195,15 @@ final class WorkQueue implements JobDispatcher {
     /** Dispatches after the tasks that are already queued. */
     @Override
     public void wake() {
-        if (!scheduled) {
-            scheduled = true;
+        if (scheduled) {
+            return;
+        }
+        scheduled = true;
+        if (burstBytes < BURST_BYTES) {
             shard.later(this::dispatch);
+        } else {
+            burstBytes = 0;
+            shard.schedule(BURST_PAUSE_MILLIS, this::dispatch);
         }
     }
 
@@ -174,115 +212,99 @@ final class WorkQueue implements JobDispatcher {
         if (store.isGone() || !shard.journal().takesMore()) {
             return;
         }
-        storeDeadLetters();
+        moveDeadLetters();
+        store.releasePublishers();
+        jobs.endBackoffs();
+        if (balanced == null) {
+            balanced = workers.available();
+            jobs.backlog().rebalance(balanced);
+        }
+        workers.setQueueLength(store.size().messages());
         try {
             assignWaiting();
-            if ((workers.hasRoom() || jobs.isEmpty()) && readMore()) {
+            if (burstBytes >= BURST_BYTES
+                    || ((jobs.oldest() == null || workers.isStarved(jobs.backlog()))
+                            && jobs.readMore())) {
                 assignWaiting();
                 wake();
+            } else {
+                burstBytes = 0;
             }
         } finally {
             workers.flush();
         }
     }
 
-    @Override
-    public int skip(int max) {
-        int skipped = 0;
-        while (skipped < max && !store.isGone() && (!waiting.isEmpty() || readMore())) {
-            Job job = Objects.requireNonNull(waiting.firstEntry()).getValue();
-            job.reason = DeadLetterQueue.SKIPPED;
-            if (!store.deadLetter(job)) {
-                break;
+    private void assignWaiting() {
+        long now = shard.clock().earliestMillis();
+        while (burstBytes < BURST_BYTES && workers.next(jobs.backlog()) instanceof Worker worker) {
+            Job job = Objects.requireNonNull(jobs.backlog().next(worker));
+            if (!jobs.dropIfObsolete(job, now)) {
+                worker.assign(job, messageOf(job));
+                jobs.assign(job, worker);
+                burstBytes += job.bytes;
             }
-            waiting.remove(job.entry.seq());
-            forget(job);
-            skipped += store.isPurged(job) ? 0 : 1;
         }
-        wake();
-        return skipped;
     }
 
-    @Override
-    public boolean withdraw(long seq) {
-        Job job = waiting.remove(seq);
-        if (job != null) {
-            forget(job);
-        }
-        return job != null || store.withdrawUnread(seq);
+    /** A first delivery is the message as it was published. */
+    private Message messageOf(Job job) {
+        Message message = Stamp.removeFrom(store.load(job));
+        return job.failures.count() == 0
+                ? message
+                : new Message(
+                        message.topic(),
+                        message.payload(),
+                        message.properties()
+                                .plus(DELIVERY_COUNT, Integer.toString(job.failures.count() + 1)),
+                        message.expiresAtMillis());
     }
 
-    private void storeDeadLetters() {
-        int before = dead.size();
-        while (!dead.isEmpty() && store.deadLetter(dead.element())) {
-            forget(dead.remove());
-        }
-        if (dead.size() < before) {
+    private void moveDeadLetters() {
+        int count = jobs.moveDeadLetters(whenFull() == WhenFull.DROP);
+        if (count > 0) {
             LOG.info(
                     "work queue {}: {} messages were rejected or reached maxDeliveries; see carillonctl work-queue dead-letters list {}",
                     spec.name(),
-                    before - dead.size(),
+                    count,
                     spec.name());
         }
     }
 
-    private void assignWaiting() {
-        long now = shard.clock().earliestMillis();
-        for (Iterator<Job> next = waiting.values().iterator(); next.hasNext(); ) {
-            Job job = next.next();
-            if (store.isPurged(job) || job.message.expired(now)) {
-                shard.metrics().droppedExpired.add(store.isPurged(job) ? 0 : 1);
-                store.remove(job, QueueExit.EXPIRED);
-                forget(job);
-                next.remove();
-            } else if (workers.assign(job)) {
-                next.remove();
-            } else if (!workers.hasRoom()) {
-                return;
-            }
-        }
+    @Override
+    public int skip(int max) {
+        wake();
+        return store.isGone() ? 0 : jobs.skip(max);
     }
 
-    private boolean readMore() {
-        if (waiting.size() + dead.size() >= READ_AHEAD
-                || bytes >= Math.min(MEMORY_BYTES_MAX, shard.settings().memoryBytesMax())) {
-            return false;
-        }
-        List<Queued> page = store.readNext();
-        for (Queued entry : page) {
-            Job job = new Job(entry);
-            jobs.add(job);
-            waiting.put(entry.seq(), job);
-            bytes += entry.bytes();
-        }
-        return !page.isEmpty();
-    }
-
-    private void forget(Job job) {
-        jobs.remove(job);
-        bytes -= job.entry.bytes();
+    @Override
+    public boolean withdraw(long seq) {
+        return jobs.withdraw(seq);
     }
 
     /** Called about once a second. */
     void tick() {
         for (Worker worker : workers.all()) {
-            if (worker.tick(spec.config().ackTimeoutMillis())) {
+            worker.tick();
+            if (worker.isBusyFor(spec.config().ackTimeoutMillis())) {
                 leave(worker, "its worker exceeded ackTimeout");
                 worker.channel.close(
                         ReasonCode.QUOTA_EXCEEDED,
                         "no acknowledgement within the ackTimeout of work queue " + spec.name());
             }
         }
+        workers.recallHeldJobs(shard.settings().memoryBytesMax());
+        if (!workers.available().equals(balanced)) {
+            balanced = null;
+        }
+        jobs.sweep();
+        store.removeExpired();
+        store.trim(jobs.oldest());
         wake();
-        store.trim(oldest());
-    }
-
-    private @Nullable Job oldest() {
-        return jobs.isEmpty() ? null : jobs.getFirst();
     }
 
     WorkQueueStatus status() {
-        Job oldest = oldest();
+        Job oldest = jobs.oldest();
         long age =
                 oldest == null || oldest.queuedMillis == 0
                         ? 0
@@ -293,7 +315,7 @@ final class WorkQueue implements JobDispatcher {
                 size.bytes(),
                 age,
                 workers.all().size(),
-                jobs.size() - waiting.size() - dead.size(),
+                workers.all().stream().mapToInt(Worker::load).sum(),
                 store.deadLetters(),
                 acknowledged,
                 redelivered);

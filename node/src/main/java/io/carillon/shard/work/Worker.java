@@ -1,32 +1,58 @@
 package io.carillon.shard.work;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.JobReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that takes jobs, and its window. */
 final class Worker {
+    /** Bounds what may wait in the memory of the worker's node. */
     private static final long WINDOW_BYTES = 1 << 20;
+
     private static final int PACKET_IDS = 65_535;
+
+    /** Marks the jobs that a worker has skipped under its current permissions. */
+    static final class SkipMark {
+        boolean obsolete;
+    }
+
+    /** A job in flight, and the bytes ever assigned up to and including it. */
+    private record Assignment(Job job, long endBytes) {}
 
     final long attachment;
     final ClientChannel channel;
-
     private final int receiveMaximum;
-    private final LinkedHashMap<Integer, Job> inFlight = new LinkedHashMap<>();
-    private final List<Packet> unsent = new ArrayList<>();
-    private int window;
-    private long bytes;
-    private int lastPacketId;
+    private final LinkedHashMap<Integer, Assignment> inFlight = new LinkedHashMap<>();
 
-    /** Since its oldest job became the oldest. */
-    private int busyTicks;
+    /** The jobs in flight that its node could not send yet. */
+    private final Map<Integer, Job> held = new LinkedHashMap<>();
+
+    private final List<Packet> unsent = new ArrayList<>();
+    private SkipMark skipMark = new SkipMark();
+    private int window;
+    private int lastPacketId;
+    private long bytes;
+    private long assignedBytes;
+    private long sentBytes;
+    private boolean hasSuspect;
+    private boolean draining;
+    private boolean recalled;
+    private long ageTicks;
+
+    /** Since its oldest job was sent and became the oldest. */
+    private long busyTicks;
+
+    /** Since its node last sent a held job. */
+    private long blockedTicks;
 
     Worker(long attachment, ClientChannel channel, int receiveMaximum) {
         this.attachment = attachment;
@@ -42,21 +68,63 @@ final class Worker {
         return inFlight.size();
     }
 
-    boolean hasRoom() {
-        return inFlight.size() < window && bytes < WINDOW_BYTES;
+    /**
+     * Large jobs fill the window only up to a fair share of the queue, and only once the workers
+     * that started at the same time have joined.
+     */
+    boolean hasRoom(long fairShare) {
+        if (load() >= window || draining || hasSuspect || isBlocked()) {
+            return false;
+        }
+        return bytes < WINDOW_BYTES
+                || (assignedBytes - sentBytes < WINDOW_BYTES && ageTicks > 1 && load() < fairShare);
+    }
+
+    private boolean isBlocked() {
+        return recalled || !held.isEmpty();
+    }
+
+    /** False if its sticky keys must move. */
+    boolean isAvailable(long timeoutMillis) {
+        return !draining && !(recalled && isBlockedFor(timeoutMillis));
+    }
+
+    boolean isBlockedFor(long millis) {
+        return 1_000 * (blockedTicks - 1) >= millis;
+    }
+
+    boolean isBusyFor(long millis) {
+        return 1_000 * (busyTicks - 1) >= millis;
     }
 
     /** Oldest first. */
-    Collection<Job> jobs() {
-        return inFlight.values();
+    List<Job> jobs() {
+        return inFlight.values().stream().map(Assignment::job).toList();
     }
 
-    void assign(Job job) {
+    Collection<Job> heldJobs() {
+        return held.values();
+    }
+
+    SkipMark skipMark() {
+        return skipMark;
+    }
+
+    void forgetSkips() {
+        skipMark.obsolete = true;
+        skipMark = new SkipMark();
+    }
+
+    /** DUP tells the worker's node to keep the jobs of other queues away from a suspect. */
+    void assign(Job job, Message message) {
+        bytes += job.bytes;
+        assignedBytes += job.bytes;
+        Assignment assignment = new Assignment(job, assignedBytes);
         do {
             lastPacketId = lastPacketId % PACKET_IDS + 1;
-        } while (inFlight.putIfAbsent(lastPacketId, job) != null);
-        bytes += job.entry.bytes();
-        unsent.add(new Publish(job.message, QoS.AT_LEAST_ONCE, false, false, lastPacketId));
+        } while (inFlight.putIfAbsent(lastPacketId, assignment) != null);
+        hasSuspect = job.failures.suspect();
+        unsent.add(new Publish(message, QoS.AT_LEAST_ONCE, false, hasSuspect, lastPacketId));
     }
 
     void flush() {
@@ -66,17 +134,64 @@ final class Worker {
         }
     }
 
-    @Nullable Job acknowledge(int packetId) {
+    void hold(int packetId) {
+        Assignment assignment = inFlight.get(packetId);
+        if (assignment != null) {
+            held.put(packetId, assignment.job());
+        }
+    }
+
+    void sent(int packetId) {
+        Assignment assignment = inFlight.get(packetId);
+        if (assignment != null) {
+            sentBytes = Math.max(sentBytes, assignment.endBytes());
+            held.remove(packetId);
+            blockedTicks = 0;
+            restartTimeoutIfOldest(packetId);
+        }
+    }
+
+    /** Takes a job out of the window; null if there is no such job. */
+    @Nullable Job release(int packetId) {
+        restartTimeoutIfOldest(packetId);
+        Assignment assignment = inFlight.remove(packetId);
+        if (assignment == null) {
+            return null;
+        }
+        held.remove(packetId);
+        bytes -= assignment.job().bytes;
+        hasSuspect = false;
+        return assignment.job();
+    }
+
+    private void restartTimeoutIfOldest(int packetId) {
         if (busyTicks > 0 && inFlight.firstEntry().getKey() == packetId) {
             busyTicks = 0;
         }
-        Job job = inFlight.remove(packetId);
-        bytes -= job == null ? 0 : job.entry.bytes();
-        return job;
     }
 
-    /** Called about once a second. True if it has spent too long on one job. */
-    boolean tick(long timeoutMillis) {
-        return !inFlight.isEmpty() && 1_000L * busyTicks++ >= timeoutMillis;
+    void drain() {
+        draining = true;
+    }
+
+    /** Asks for the held jobs back. It gets no others until {@link #ready}. */
+    void recall() {
+        if (!recalled) {
+            recalled = true;
+            channel.send(List.of(JobReport.RECALL));
+        }
+    }
+
+    void ready() {
+        recalled = false;
+        blockedTicks = 0;
+        sentBytes = assignedBytes;
+    }
+
+    /** Called about once a second. */
+    void tick() {
+        ageTicks++;
+        busyTicks = inFlight.size() > held.size() ? busyTicks + 1 : 0;
+        blockedTicks = isBlocked() ? blockedTicks + 1 : 0;
     }
 }

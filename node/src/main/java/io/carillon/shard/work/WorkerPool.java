@@ -6,40 +6,35 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The workers of a queue, and the strategy that chooses among them. */
+/** The workers of a queue, and the choice of who is served next. */
 final class WorkerPool {
-    /**
-     * A key stays with its worker while that has jobs of it, so a new worker cannot overtake them.
-     */
-    private record Pin(Worker worker, int jobs) {}
+    private static final long RECALL_MILLIS = 1_000;
 
     private final Map<Long, Worker> byAttachment = new HashMap<>();
     private final List<Worker> workers = new ArrayList<>();
-    private final Map<String, Pin> pins = new HashMap<>();
-    private Strategy strategy;
-    private int inflightMax;
+    private WorkQueueConfig config;
+    private long fairShare;
     private int turn;
 
     WorkerPool(WorkQueueConfig config) {
-        this.strategy = config.strategy();
-        this.inflightMax = config.inflightMax();
+        this.config = config;
     }
 
-    void configure(WorkQueueConfig config) {
-        strategy = config.strategy();
-        inflightMax = config.inflightMax();
-        pins.clear();
-        for (Worker worker : workers) {
-            worker.limitWindow(inflightMax);
-            worker.jobs().forEach(job -> pin(keyOf(job), worker));
-        }
+    void configure(WorkQueueConfig next) {
+        config = next;
+        workers.forEach(worker -> worker.limitWindow(next.inflightMax()));
     }
 
     List<Worker> all() {
         return List.copyOf(workers);
+    }
+
+    List<Worker> available() {
+        return workers.stream()
+                .filter(each -> each.isAvailable(config.ackTimeoutMillis()))
+                .toList();
     }
 
     @Nullable Worker find(long attachment) {
@@ -47,7 +42,7 @@ final class WorkerPool {
     }
 
     void add(Worker worker) {
-        worker.limitWindow(inflightMax);
+        worker.limitWindow(config.inflightMax());
         byAttachment.put(worker.attachment, worker);
         workers.add(worker);
     }
@@ -55,91 +50,63 @@ final class WorkerPool {
     void remove(Worker worker) {
         byAttachment.remove(worker.attachment);
         workers.remove(worker);
-        worker.jobs().forEach(this::unpin);
+        worker.forgetSkips();
     }
 
-    boolean hasRoom() {
-        for (Worker worker : workers) {
-            if (worker.hasRoom()) {
-                return true;
-            }
-        }
-        return false;
+    void setQueueLength(long messages) {
+        fairShare = Math.ceilDiv(messages, Math.max(1, workers.size()));
     }
 
     void flush() {
         workers.forEach(Worker::flush);
     }
 
-    /** False if the job has to wait; so do all later jobs with its key then. */
-    boolean assign(Job job) {
-        String key = keyOf(job);
-        Worker worker = key == null ? next() : ownerOf(key);
-        if (worker == null || !worker.hasRoom()) {
-            return false;
-        }
-        worker.assign(job);
-        pin(key, worker);
-        return true;
-    }
-
-    private void pin(@Nullable String key, Worker worker) {
-        if (key != null) {
-            pins.compute(key, (_, pin) -> new Pin(worker, pin == null ? 1 : pin.jobs() + 1));
-        }
-    }
-
-    /** The job is no longer in flight. */
-    void unpin(Job job) {
-        String key = keyOf(job);
-        if (key != null) {
-            pins.computeIfPresent(
-                    key,
-                    (_, pin) -> pin.jobs() == 1 ? null : new Pin(pin.worker(), pin.jobs() - 1));
-        }
-    }
-
-    private @Nullable String keyOf(Job job) {
-        return switch (strategy) {
-            case ROUND_ROBIN, LEAST_LOADED -> null;
-            case STICKY_TOPIC -> job.message.topic().name();
-            case STICKY_PUBLISHER -> job.publisher;
-        };
-    }
-
-    private @Nullable Worker next() {
+    /** A worker that can take its next job now, or null. */
+    @Nullable Worker next(Backlog backlog) {
         Worker best = null;
         int start = turn;
-        for (int i = 0;
-                i < workers.size() && (best == null || strategy == Strategy.LEAST_LOADED);
-                i++) {
+        boolean compare = config.strategy() == Strategy.LEAST_LOADED;
+        for (int i = 0; i < workers.size() && (best == null || compare); i++) {
             int index = (start + i) % workers.size();
             Worker worker = workers.get(index);
-            if (worker.hasRoom() && (best == null || worker.load() < best.load())) {
-                best = worker;
-                turn = index + 1;
+            if (worker.hasRoom(fairShare) && (best == null || worker.load() < best.load())) {
+                Job job = backlog.next(worker);
+                if (job != null && (worker.load() == 0 || !job.failures.suspect())) {
+                    best = worker;
+                    turn = index + 1;
+                }
             }
         }
         return best;
     }
 
-    /** Rendezvous hashing: a worker that comes or goes moves only its own keys. */
-    private @Nullable Worker ownerOf(String key) {
-        Pin pin = pins.get(key);
-        if (pin != null) {
-            return pin.worker();
-        }
-        Worker best = null;
-        long highest = Long.MIN_VALUE;
+    /** Whether a worker has room, and the backlog has nothing for it. */
+    boolean isStarved(Backlog backlog) {
         for (Worker worker : workers) {
-            long score =
-                    new SplittableRandom(worker.attachment * 0x9E3779B97F4A7C15L + key.hashCode())
-                            .nextLong();
-            if (score >= highest) {
-                best = worker;
-                highest = score;
+            if (worker.hasRoom(fairShare) && backlog.next(worker) == null) {
+                return true;
             }
         }
-        return best;
+        return false;
+    }
+
+    /** Recalls held jobs that an idle worker could take, or that use too much memory. */
+    void recallHeldJobs(long bytesMax) {
+        List<Worker> idle =
+                workers.stream()
+                        .filter(each -> each.load() == 0 && each.hasRoom(fairShare))
+                        .toList();
+        long patience = config.strategy().isSticky() ? config.ackTimeoutMillis() : RECALL_MILLIS;
+        long bytes = 0;
+        for (Worker worker : workers) {
+            for (Job job : worker.heldJobs()) {
+                if (bytes > bytesMax
+                        || (worker.isBlockedFor(patience)
+                                && idle.stream().anyMatch(job::mayGoTo))) {
+                    worker.recall();
+                }
+                bytes += job.bytes;
+            }
+        }
     }
 }

@@ -208,6 +208,22 @@ final class ManagedWorkQueueTest {
     }
 
     @Test
+    void retriesPoliciesAndWorkersNeedLevel3() throws Exception {
+        start("node.initialFeatureLevel=2");
+        run(0, "", CREATE);
+        String update =
+                "work-queue update q --set retryDelay=2s --set whenFull=slow --set workers.users=a,b";
+        run(1, "finalize", update);
+        run(0, "", "cluster finalize --yes");
+        try (RawClient anonymous = worker()) {
+            run(0, "Updated q", update);
+            assertEquals(
+                    ReasonCode.NOT_AUTHORIZED,
+                    anonymous.connection().expect(Disconnect.class).reason());
+        }
+    }
+
+    @Test
     void aReplayWorksWhenBothQueuesAreFull() throws Exception {
         start();
         run(0, "", CREATE + " --set maxMessages=1");

@@ -16,6 +16,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
+import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
@@ -38,6 +39,7 @@ class FeatureFormatsFuzzTest {
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
                 new LoanRow("c", 5).encode(),
                 new QueueGap(1, 2, 3).encode(),
+                new JobFailures(1, 2, true, "why").encode(),
                 new BudgetReport(
                                 new Volume(1, 2, 3),
                                 List.of(
@@ -66,6 +68,7 @@ class FeatureFormatsFuzzTest {
                     text(new String(data, UTF_8));
                     row(data, LoanRow::decode, LoanRow::encode);
                     row(data, QueueGap::decode, QueueGap::encode);
+                    row(data, JobFailures::decode, JobFailures::encode);
                     report(data);
                     row(data, PresenceRow::decode, PresenceRow::encode);
                     row(data, PendingMessage::decode, PendingMessage::encode);

@@ -104,7 +104,10 @@ final class CellSettings {
                         600_000,
                         5,
                         (int) limits.messagesMax(),
-                        limits.bytesMax());
+                        limits.bytesMax(),
+                        new WorkQueueConfig.Retry(0, 1_000),
+                        WorkQueueConfig.WhenFull.REJECT,
+                        null);
         return new ShardFeatures(
                 new DelaySettings(true, () -> true, 60, 1_000, 1 << 20, 1 << 20),
                 presence,

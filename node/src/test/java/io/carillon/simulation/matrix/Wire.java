@@ -17,7 +17,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import org.jspecify.annotations.Nullable;
 
 /** An MQTT connection to a node's real connection handler, in bytes. */
-final class Wire {
+public final class Wire {
     private static final ListenerInfo IN_PROCESS =
             new ListenerInfo(
                     "$bridge",
@@ -30,7 +30,7 @@ final class Wire {
     private final PacketDecoder decoder;
     private final ByteBuf incoming = Unpooled.buffer();
 
-    Wire(Serving node, MqttVersion version, boolean bridge) {
+    public Wire(Serving node, MqttVersion version, boolean bridge) {
         this.node = node;
         channel = node.newChannel();
         encoder = new PacketEncoder(version, node.broker.clock(), Side.CLIENT);
@@ -49,11 +49,11 @@ final class Wire {
         node.later(() -> channel.pipeline().addLast(handler));
     }
 
-    boolean isOpenTo(@Nullable Serving running) {
+    public boolean isOpenTo(@Nullable Serving running) {
         return node.equals(running) && channel.isOpen();
     }
 
-    void send(Packet packet) {
+    public void send(Packet packet) {
         ByteBuf bytes = Unpooled.buffer();
         encoder.encode(packet, bytes);
         node.later(
@@ -64,7 +64,8 @@ final class Wire {
                 });
     }
 
-    @Nullable Packet read() {
+    public @Nullable Packet read() {
+        incoming.discardSomeReadBytes();
         for (ByteBuf bytes = channel.readOutbound();
                 bytes != null;
                 bytes = channel.readOutbound()) {
@@ -78,7 +79,7 @@ final class Wire {
         }
     }
 
-    void close() {
+    public void close() {
         node.later(
                 () -> {
                     var _ = channel.close();

@@ -1,0 +1,107 @@
+package io.carillon.shard.api;
+
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.UserProperties;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A report from a worker's node to the queue's leader. It travels as a PUBACK if release 5675f2ef
+ * must act on it, and otherwise as a PUBREC with the kind's name, which that release ignores.
+ *
+ * @param packetId the leader's identifier of the job; 0 for a report about the worker
+ */
+public record JobReport(Kind kind, int packetId, String detail) {
+    /** From the leader: return all held jobs, and report {@link Kind#READY} later. */
+    public static final Pubrel RECALL = new Pubrel(0);
+
+    /** The user property with which a worker postpones a job. */
+    public static final String RETRY_AFTER = "retry-after";
+
+    /** The names are sent between nodes. */
+    public enum Kind {
+        DONE,
+        /** The worker answered with an error; the detail is the dead letter's reason. */
+        REJECTED,
+        /** The worker asks for a retry; the detail is its {@code retry-after}. */
+        LATER,
+        /** This worker may not or cannot receive the job. */
+        SKIPPED,
+        /** The job waits at the worker's node. */
+        HELD,
+        /** The job and all before it were written to the connection; its timeout starts. */
+        SENT,
+        /** The job was never sent. */
+        RETURNED,
+        /** The worker left with only this job. */
+        FAILED,
+        /** The worker left with this job and others. */
+        SUSPECTED,
+        /** The worker takes no new jobs. */
+        DRAINING,
+        /** The connection has room again after a recall. */
+        READY,
+        /** The worker may now be allowed to receive the jobs that it skipped. */
+        PERMISSIONS_CHANGED
+    }
+
+    public Packet encode() {
+        return switch (kind) {
+            case DONE -> new Puback(packetId);
+            case REJECTED ->
+                    new Puback(packetId, ReasonCode.UNSPECIFIED_ERROR, detail, UserProperties.NONE);
+            case SKIPPED -> new Puback(packetId, ReasonCode.QUOTA_EXCEEDED);
+            case LATER ->
+                    new Puback(
+                            packetId,
+                            ReasonCode.QUOTA_EXCEEDED,
+                            null,
+                            UserProperties.of(RETRY_AFTER, detail));
+            default -> new Pubrec(packetId, ReasonCode.SUCCESS, kind.name(), UserProperties.NONE);
+        };
+    }
+
+    /** Null for a report of a later release. */
+    public static @Nullable JobReport decode(Packet packet) {
+        if (packet instanceof Puback ack) {
+            return fromPuback(ack);
+        }
+        if (packet instanceof Pubrec report) {
+            for (Kind kind : Kind.values()) {
+                if (kind.name().equals(report.reasonString())) {
+                    return new JobReport(kind, report.packetId(), "");
+                }
+            }
+        }
+        return null;
+    }
+
+    private static JobReport fromPuback(Puback ack) {
+        int id = ack.packetId();
+        if (!ack.reason().isError()) {
+            return new JobReport(Kind.DONE, id, "");
+        } else if (ack.reason() != ReasonCode.QUOTA_EXCEEDED) {
+            return new JobReport(
+                    Kind.REJECTED,
+                    id,
+                    Objects.toString(ack.reasonString(), "a worker rejected it"));
+        }
+        String delay = retryAfter(ack);
+        return delay == null
+                ? new JobReport(Kind.SKIPPED, id, "")
+                : new JobReport(Kind.LATER, id, delay);
+    }
+
+    public static @Nullable String retryAfter(Puback ack) {
+        for (UserProperties.Pair pair : ack.userProperties().pairs()) {
+            if (pair.name().equalsIgnoreCase(RETRY_AFTER)) {
+                return pair.value();
+            }
+        }
+        return null;
+    }
+}

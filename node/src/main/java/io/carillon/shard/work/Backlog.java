@@ -1,0 +1,33 @@
+package io.carillon.shard.work;
+
+import io.carillon.config.node.WorkQueueConfig.Strategy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The waiting jobs in memory, arranged so that each worker's next one is found without a scan. */
+sealed interface Backlog permits SharedBacklog, StickyBacklog {
+    static Backlog of(Strategy strategy) {
+        return switch (strategy) {
+            case ROUND_ROBIN, LEAST_LOADED -> new SharedBacklog();
+            case STICKY_TOPIC -> new StickyBacklog(job -> job.topic);
+            case STICKY_PUBLISHER -> new StickyBacklog(job -> job.publisher);
+        };
+    }
+
+    /** Adds a waiting job; called again when a delayed job becomes ready. */
+    void add(Job job);
+
+    void remove(Job job);
+
+    /** The job that the worker must take next, or null. */
+    @Nullable Job next(Worker worker);
+
+    /** Removes a job that is now in flight. */
+    void assigned(Job job, Worker worker);
+
+    /** The job is no longer in flight. */
+    void released(Job job);
+
+    /** The available workers, or their permissions, have changed. */
+    void rebalance(List<Worker> available);
+}

@@ -1,0 +1,60 @@
+package io.carillon.shard.work;
+
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.record.JobFailures;
+import java.util.regex.Pattern;
+
+/** Decides whether and when a failed job is delivered again. */
+record RetryPolicy(WorkQueueConfig config, long nowMillis) {
+    private static final Pattern SECONDS = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+    private static final long LATER_MILLIS = 1_000;
+    private static final long LATER_MILLIS_MAX = 86_400_000;
+
+    /** No other worker may get it [MQTT-4.8.2-6]. */
+    static JobFailures rejected(Job job, String reason) {
+        return new JobFailures(job.failures.count() + 1, 0, false, reason);
+    }
+
+    /** The queue's backoff applies unless the worker gave a number of seconds. */
+    JobFailures postponed(Job job, String retryAfter) {
+        if (isLastDelivery(job)) {
+            return exhausted(job, "its worker asked for a retry");
+        }
+        long first = config.retry().delayMillis();
+        long delay =
+                SECONDS.matcher(retryAfter).matches()
+                        ? Math.min(
+                                LATER_MILLIS_MAX,
+                                Math.round(1_000 * Double.parseDouble(retryAfter)))
+                        : backoff(job, first == 0 ? LATER_MILLIS : first);
+        return retry(job, delay, false);
+    }
+
+    /** A job that shared its worker with others may be innocent, so it gets another delivery. */
+    JobFailures abandoned(Job job, boolean alone, String cause) {
+        return alone && isLastDelivery(job)
+                ? exhausted(job, cause)
+                : retry(job, backoff(job, config.retry().delayMillis()), true);
+    }
+
+    private boolean isLastDelivery(Job job) {
+        return job.failures.count() + 1 >= config.deliveriesMax();
+    }
+
+    private static JobFailures exhausted(Job job, String cause) {
+        return rejected(job, "maxDeliveries reached; the last time, " + cause);
+    }
+
+    private long backoff(Job job, long firstMillis) {
+        long limit = Math.max(firstMillis, config.retry().delayMillisMax());
+        return Math.min(limit, firstMillis << Math.min(job.failures.count(), 30));
+    }
+
+    private JobFailures retry(Job job, long delayMillis, boolean suspect) {
+        return new JobFailures(
+                job.failures.count() + 1,
+                delayMillis == 0 ? 0 : nowMillis + delayMillis,
+                suspect,
+                null);
+    }
+}

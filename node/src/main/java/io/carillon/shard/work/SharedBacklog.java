@@ -1,0 +1,84 @@
+package io.carillon.shard.work;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A backlog in which any worker may take any job: suspects first, then the oldest. */
+final class SharedBacklog implements Backlog {
+    private final Line ordinary = new Line();
+    private final Line suspects = new Line();
+
+    /** Workers that finish their jobs in order to take a suspect; at most one per suspect. */
+    private final Set<Worker> reserved = new HashSet<>();
+
+    private static final class Line {
+        final TreeMap<Long, Job> jobs = new TreeMap<>();
+
+        /** The worker has skipped all jobs below this position. */
+        final Map<Worker, Long> cursors = new HashMap<>();
+
+        void add(Job job) {
+            jobs.put(job.seq, job);
+            cursors.replaceAll((worker, seq) -> job.mayGoTo(worker) ? Math.min(seq, job.seq) : seq);
+        }
+
+        @Nullable Job first(Worker worker) {
+            var entry = jobs.ceilingEntry(cursors.getOrDefault(worker, 0L));
+            while (entry != null && !entry.getValue().mayGoTo(worker)) {
+                cursors.put(worker, entry.getKey() + 1);
+                entry = jobs.higherEntry(entry.getKey());
+            }
+            return entry == null ? null : entry.getValue();
+        }
+    }
+
+    @Override
+    public void add(Job job) {
+        if (job.state == Job.State.READY) {
+            lineOf(job).add(job);
+        }
+    }
+
+    @Override
+    public void remove(Job job) {
+        lineOf(job).jobs.remove(job.seq);
+        if (job.failures.suspect()) {
+            reserved.clear();
+        }
+    }
+
+    private Line lineOf(Job job) {
+        return job.failures.suspect() ? suspects : ordinary;
+    }
+
+    @Override
+    public @Nullable Job next(Worker worker) {
+        Job suspect = suspects.first(worker);
+        if (suspect != null && reserved.size() < suspects.jobs.size()) {
+            reserved.add(worker);
+        }
+        return suspect != null && (worker.load() == 0 || reserved.contains(worker))
+                ? suspect
+                : ordinary.first(worker);
+    }
+
+    @Override
+    public void assigned(Job job, Worker worker) {
+        remove(job);
+    }
+
+    @Override
+    public void released(Job job) {}
+
+    @Override
+    public void rebalance(List<Worker> available) {
+        reserved.clear();
+        ordinary.cursors.clear();
+        suspects.cursors.clear();
+    }
+}
