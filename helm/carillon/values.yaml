@@ -92,6 +92,7 @@ nodeTls:
 
 # Any other broker settings, in the format of conf/carillon.yaml. Clients without a certificate are rejected until you
 # configure access or config.auth. For a trial: auth: {allowAnonymous: true}.
+# helm install turns the canary on and upgrades keep it as it is, unless you set canary: {enabled: true or false}.
 config: {}
 # A hook that validates the configuration with the new image before an upgrade replaces any pod.
 configCheck:

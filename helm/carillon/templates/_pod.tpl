@@ -43,6 +43,10 @@
   valueFrom:
     fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
 {{- end }}
+{{- if include "carillon.defaultCanary" . }}
+- name: CARILLON_CANARY_ENABLED
+  value: "true"
+{{- end }}
 {{- with .Values.javaOptions }}
 - name: CARILLON_JAVA_OPTS
   value: {{ . | quote }}
@@ -50,6 +54,21 @@
 {{- with .Values.extraEnv }}
 {{ toYaml . }}
 {{- end }}
+{{- end }}
+
+{{/*
+True if the chart turns the canary on: for a new release, and for one that has it, unless the values decide. Offline,
+every rendering looks like an install.
+*/}}
+{{- define "carillon.defaultCanary" -}}
+{{- $name := "CARILLON_CANARY_ENABLED" -}}
+{{- $on := and .Release.IsInstall (include "carillon.seesCluster" .) -}}
+{{- range include "carillon.live.statefulSet" . | fromJson | dig "spec" "template" "spec" "containers" list -}}
+{{- $on = or $on (has (dict "name" $name "value" "true") (.env | default list)) -}}
+{{- end -}}
+{{- if and $on (not (hasKey (.Values.config.canary | default dict) "enabled")) (not (toJson .Values.extraEnv | contains $name)) -}}
+true
+{{- end -}}
 {{- end }}
 
 {{/* How long a surplus pod may take to decommission its node; empty if it does not. */}}

@@ -1,4 +1,4 @@
-/** @import { AccessSettings, Bridge, Cluster, History, Node, Shard, Sink } from 'carillon' */
+/** @import { AccessSettings, Bridge, Cluster, Finding, History, Node, Shard, Sink } from 'carillon' */
 /** @import { View } from '../view.js' */
 
 import { call } from '../api.js';
@@ -62,32 +62,37 @@ const inSync = (shard, cluster) =>
   shard.replicas.length >= cluster.replicas &&
   shard.replicas.every((each) => each.inSync && each.reachable);
 
+/** @param {Finding} finding */
+const warning = ({ id, severity, nodes, message, fix }) =>
+  html`${severity === 'CRITICAL' ? html`<b>Critical:</b> ` : ''}${nodes.length ? `${nodes.join(', ')}: ` : ''}${message}
+    <br />Fix: ${fix} Runbook: ${id}.`;
+
 /**
- * Current problems, the most severe first.
+ * The cluster's warnings, followed by the details that other calls report.
  * @param {State} state
  */
-function problems({ cluster, shards, history, sinks, bridges, errors }) {
+function problems({ cluster, shards, sinks, bridges, errors }) {
+  /** @param {string} id */
+  const warns = (id) => cluster.warnings.some((each) => each.id === id);
   const unavailable = shards.filter((each) => !hasQuorum(each)).length;
   const leaderless = shards.filter((each) => hasQuorum(each) && !each.leader).length;
   const behind = shards.filter((each) => each.leader && hasQuorum(each) && !inSync(each, cluster)).length;
-  const dropped = history.samples.at(-1)?.droppedPerSecond ?? 0;
   return [
-    cluster.hasMajority ? '' : 'No quorum: this node cannot reach a majority of the cluster and rejects connections.',
-    cluster.nodes.length < cluster.size ? `Only ${cluster.nodes.length} of ${cluster.size} nodes are known.` : '',
-    unavailable ? `Shards without quorum: ${unavailable}. Their sessions and retained messages are unavailable.` : '',
-    leaderless ? `Shards without a leader: ${leaderless}.` : '',
+    ...cluster.warnings.map(warning),
+    unavailable && !warns('CarillonShardsWithoutQuorum') ? `Shards without quorum: ${unavailable}.` : '',
+    leaderless && !warns('CarillonShardWithoutLeader') ? `Shards without a leader: ${leaderless}.` : '',
     ...cluster.nodes.flatMap((node) =>
-      [...node.notReady, ...node.warnings, ...node.differingSettings].map((text) => `${node.name}: ${text}`),
+      [...(node.state === 'NOT_READY' ? [] : node.notReady), ...node.warnings, ...node.differingSettings].map(
+        (text) => `${node.name}: ${text}`,
+      ),
     ),
     behind ? `Under-replicated shards: ${behind}.` : '',
-    cluster.zones.length > 1 && !cluster.survivesZoneLoss ? 'The loss of one zone can cause an outage: see Zones.' : '',
     ...sinks
       .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
       .map((sink) => `Sink ${sink.name}: ${sink.problem || 'not writing'}`),
     ...bridges
       .filter((bridge) => !bridge.connected && !bridge.paused)
       .map((bridge) => `Bridge ${bridge.name}: ${bridge.problem || 'disconnected'}`),
-    dropped > 0 ? `${brief(dropped)} messages per second are dropped. Use Explain to find the cause for a client.` : '',
     ...errors,
   ].filter(Boolean);
 }

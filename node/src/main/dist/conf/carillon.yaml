@@ -713,6 +713,15 @@ sys:
   # Publish an event to $SYS/presence/CLIENT when a client connects or disconnects
   #presence: false
 
+# Probe messages that test every shard.
+canary:
+  # Send a probe message through every shard, and export success and latency
+  #enabled: false
+  # Time between two probes of a shard
+  #interval: 10s
+  # A probe fails unless it is acknowledged within this time
+  #timeout: 5s
+
 # Logging to standard output.
 log:
   # Log format: text or json

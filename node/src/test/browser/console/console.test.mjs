@@ -449,6 +449,7 @@ test('a node that is killed shows; so does the end of the one that serves the pa
   plant.kill(plant.nodes[2]);
   await sees(tab, 'Needs attention');
   await sees(tab, '2 of 3');
+  await sees(tab, 'Runbook: CarillonNodeDown');
   await sees(part(tab, 'Degraded shards'), 'n3 (down)');
   await sees(part(tab, 'Nodes').getByRole('row', { name: /n3/ }), 'unreachable');
   await assertAccessible(tab);

@@ -37,7 +37,7 @@ public record NodeFacts(
         Readiness readiness,
         BrokerMetrics metrics,
         Supplier<List<Listener>> listeners,
-        Consumer<NodeDescription.Builder> accessFiles) {
+        Consumer<NodeDescription.Builder> details) {
 
     public void register(Handlers handlers, ClusterAdmin cluster) {
         handlers.on(DescribeNode.class, _ -> describe(cluster));
@@ -75,7 +75,7 @@ public record NodeFacts(
                 .setCpuTime(cpuTime())
                 .setProcessors(runtime.availableProcessors());
         steering.describe(description);
-        accessFiles.accept(description);
+        details.accept(description);
         return description.build();
     }
 

@@ -26,6 +26,7 @@ import io.carillon.config.node.AdminConfig;
 import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.AutoSubscribeKeys;
+import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.node.DelayedKeys;
 import io.carillon.config.node.HttpKeys;
@@ -148,6 +149,10 @@ public record CarillonConfig(
                                     "sys",
                                     "Broker statistics and events under $SYS.",
                                     SysKeys.KEYS),
+                            Section.of(
+                                    "canary",
+                                    "Probe messages that test every shard.",
+                                    CanaryKeys.KEYS),
                             Section.of("log", "Logging to standard output.", LogConfig.KEYS)));
 
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {
@@ -349,6 +354,13 @@ public record CarillonConfig(
                         keys + "trustUserName is true: a client there can claim any user name");
             }
         }
+        warnings.addAll(deploymentWarnings());
+        return List.copyOf(warnings);
+    }
+
+    /** The warnings that stored users and access settings cannot resolve. */
+    public List<String> deploymentWarnings() {
+        List<String> warnings = new ArrayList<>();
         auth.jwt().ifPresent(jwt -> warnings.addAll(jwt.warnings()));
         if (get(ClusterKeys.ENABLED)) {
             warnings.addAll(

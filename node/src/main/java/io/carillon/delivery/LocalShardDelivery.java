@@ -1,6 +1,7 @@
 package io.carillon.delivery;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DelaySettings;
@@ -21,6 +22,10 @@ public final class LocalShardDelivery implements ShardDelivery {
     /** Only read back after a restart, when the transient sessions are gone. */
     private static final long FORMER_TRANSIENTS = -1;
 
+    /** A shard stores the number of a message, which makes it commit. */
+    private static final PublishSequence PROBE =
+            new PublishSequence(PublishSequence.source(-1, -1), 1, false);
+
     private final int firstShardLoop;
     private final Shards shards;
 
@@ -35,6 +40,11 @@ public final class LocalShardDelivery implements ShardDelivery {
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
         shards.retain(publication, share(receipt));
+    }
+
+    @Override
+    public void probe(Publication publication, Receipt receipt) {
+        shards.retain(publication.with(PROBE), receipt);
     }
 
     @Override

@@ -20,6 +20,14 @@ public interface ShardDelivery {
     /** Sends a retained message to the shard of its topic. Opens a share of the receipt. */
     void retain(Publication publication, @Nullable PublishReceipt receipt);
 
+    /** Like {@link #retain}, but the shard commits even if nothing changes, and no SUBACK waits. */
+    void probe(Publication publication, Receipt receipt);
+
+    /** Whether a shard has had no leader for longer than a failover takes. */
+    default boolean isShardUnavailable(int shard) {
+        return false;
+    }
+
     /** Sends a delayed message to the shard of its user. */
     void delay(Publication publication, @Nullable Receipt receipt);
 

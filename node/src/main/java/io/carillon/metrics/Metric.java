@@ -327,6 +327,10 @@ public enum Metric {
             GAUGE,
             "backup.last.success.timestamp.seconds",
             "When this node last served a complete cluster backup; 0 if never"),
+    CANARY_SHARDS_FAILING(
+            GAUGE,
+            "canary.shards.failing",
+            "Shards whose last canary probe from this node failed; only with canary.enabled"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
     CLUSTER_SLOW(
             GAUGE,

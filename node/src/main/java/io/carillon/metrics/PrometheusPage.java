@@ -76,6 +76,12 @@ public final class PrometheusPage implements AutoCloseable {
         return registry.scrape(CONTENT_TYPE);
     }
 
+    /** The same as values. */
+    public synchronized List<Sample> samples() {
+        tables.forEach(table -> table.read(registry));
+        return Samples.of(registry.getPrometheusRegistry().scrape());
+    }
+
     /** Shows a number that has its source late. */
     public synchronized void show(Metric metric, LongSupplier source) {
         sources.add(source);

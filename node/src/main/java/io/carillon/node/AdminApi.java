@@ -19,6 +19,9 @@ import io.carillon.admin.connector.ConnectorSteps;
 import io.carillon.admin.connector.WorkQueueSteps;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
+import io.carillon.admin.health.DoctorService;
+import io.carillon.admin.health.HealthMonitor;
+import io.carillon.admin.health.NodeChecklist;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.inspect.AuditTrail;
 import io.carillon.admin.inspect.InspectionService;
@@ -96,6 +99,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +119,7 @@ record AdminApi(
         Sinks sinks,
         NodeCertificates certificates,
         LastBackup lastBackup,
+        HealthMonitor health,
         Supplier<@Nullable Listeners> listeners) {
 
     /**
@@ -278,6 +283,7 @@ record AdminApi(
                         bridges::clientIdPrefix));
         services.add(new RebalanceService(nodes));
         services.add(new InspectionService(nodes));
+        services.add(new DoctorService(nodes));
         ClientAccess access = core.access();
         services.addAll(
                 new AccessAdmin(
@@ -303,6 +309,16 @@ record AdminApi(
                 .ifPresent(node.getNodeBuilder()::addWarnings);
     }
 
+    private void describeHealth(NodeDescription.Builder node) {
+        long leaderless =
+                IntStream.range(0, core.shards().count())
+                        .filter(core.shardDelivery()::isShardUnavailable)
+                        .count();
+        node.addAllWarnings(health.warnings())
+                .setLastBackupSeconds(lastBackup.epochSecond())
+                .setLeaderlessShards((int) leaderless);
+    }
+
     private Handlers handlers(TrafficHistory history) {
         Handlers handlers = new Handlers();
         CarillonConfig config = config();
@@ -314,7 +330,10 @@ record AdminApi(
                         core.readiness(),
                         metrics,
                         this::listening,
-                        this::describeAccessFiles)
+                        node -> {
+                            describeAccessFiles(node);
+                            describeHealth(node);
+                        })
                 .register(handlers, core.deployment().steering(shards));
         Backups backups =
                 new Backups(
@@ -403,6 +422,12 @@ record AdminApi(
         AuditTrail trail =
                 parts.add("audit trail", new AuditTrail(name(), config().dataDir(), core.time()));
         parts.add("audit events", Audit.listen(trail::record));
+
+        DoctorService.register(
+                handlers,
+                new NodeChecklist(
+                        config(), core.access().stored().policy(), core.access().rules().files()),
+                health);
         InspectionService.register(
                 handlers,
                 new NodeEndpoints(

@@ -2,6 +2,7 @@ package io.carillon.node;
 
 import io.carillon.admin.backup.LastBackup;
 import io.carillon.admin.token.StoredTokens;
+import io.carillon.admin.health.HealthMonitor;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
@@ -13,6 +14,7 @@ import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.SysKeys;
@@ -21,6 +23,7 @@ import io.carillon.loop.GuardedClock;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
+import io.carillon.metrics.PrometheusPage;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.ConnectionFactory;
@@ -41,6 +44,8 @@ import io.carillon.node.guard.HeapPressure;
 import io.carillon.node.guard.MemoryRelease;
 import io.carillon.node.guard.OverloadGuard;
 import io.carillon.node.telemetry.BridgeMetrics;
+import io.carillon.node.telemetry.Canary;
+import io.carillon.node.telemetry.CanaryMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.LoopWatch;
 import io.carillon.node.telemetry.ProviderMetrics;
@@ -221,7 +226,7 @@ public final class Broker implements AutoCloseable {
                                 core.store(),
                                 ioLoops.group()));
         httpAddress = telemetry.address();
-        if (httpAddress.isPresent()) { // else Micrometer is not needed, and may be missing
+        if (telemetry.page().isPresent()) { // else Micrometer is not needed, and may be missing
             telemetry
                     .show(
                             Counters.tables(
@@ -244,6 +249,9 @@ public final class Broker implements AutoCloseable {
                                             () -> Map.copyOf(core.shardMetrics().workQueues))))
                     .show(deployment.tables());
         }
+        if (config.get(CanaryKeys.ENABLED)) {
+            telemetry.page().ifPresent(page -> startCanary(core, page));
+        }
         NodeCertificates certificates = watchCertificates(core);
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
         if (config.admin().enabled()) {
@@ -259,6 +267,9 @@ public final class Broker implements AutoCloseable {
                             sinks,
                             certificates,
                             lastBackup,
+                            parts.add(
+                                    "health monitor",
+                                    new HealthMonitor(telemetry.page().orElseThrow())),
                             opened::get);
             adminAddresses = Optional.of(admin.start(parts));
         }
@@ -327,6 +338,22 @@ public final class Broker implements AutoCloseable {
         serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();
         return open;
+    }
+
+    private void startCanary(Core core, PrometheusPage page) {
+        Canary canary =
+                new Canary(
+                        core.shards().count(),
+                        core.shards()::number,
+                        core.shardDelivery()::probe,
+                        System::nanoTime,
+                        config.get(CanaryKeys.INTERVAL),
+                        config.get(CanaryKeys.TIMEOUT));
+        CanaryMetrics.tables(canary::results, canary.latency()).forEach(page::show);
+        page.show(Metric.CANARY_SHARDS_FAILING, canary::shardsFailing);
+        parts.add(
+                "canary",
+                canary.start(core.ioLoops().group(), () -> core.readiness().reasons().isEmpty()));
     }
 
     private NodeCertificates watchCertificates(Core core) {

@@ -152,7 +152,7 @@ final class Counters {
                 new DurationTable(
                         "delivery.seconds",
                         "Delivery latency from a message's arrival until it is written to a connected subscriber on"
-                                + " the same node; sampled 1 in 64",
+                                + " this node, from any node; sampled 1 in 64",
                         deliveryLoops::deliveries),
                 new DurationTable(
                         "acknowledgement.seconds",

@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Pingresp;
@@ -45,14 +46,17 @@ final class PacketFields {
     private static final int RETAIN = 4;
     private static final int DUP = 8;
 
+    /** The arrival time follows the message. From feature level 3 on. */
+    private static final int TIMED = 16;
+
     private PacketFields() {}
 
-    static void put(FieldWriter out, List<Packet> packets) {
+    static void put(FieldWriter out, List<Packet> packets, ReceiverClock clock) {
         out.putNumber(packets.size());
         Topic topic = null;
         for (Packet packet : packets) {
             if (packet instanceof Publish publish) {
-                put(out, publish, topic);
+                put(out, publish, topic, clock.arrivalOf(publish.message()));
                 topic = publish.message().topic();
             } else {
                 put(out, packet);
@@ -74,18 +78,22 @@ final class PacketFields {
         return packets;
     }
 
-    private static void put(FieldWriter out, Publish publish, @Nullable Topic before) {
+    private static void put(FieldWriter out, Publish publish, @Nullable Topic before, int arrival) {
         out.putByte(PUBLISH);
         out.putByte(
                 publish.qos().level()
                         | (publish.retain() ? RETAIN : 0)
-                        | (publish.dup() ? DUP : 0));
+                        | (publish.dup() ? DUP : 0)
+                        | (arrival == 0 ? 0 : TIMED));
         out.putNumber(publish.packetId());
         out.putNumber(publish.subscriptionIdentifiers().length);
         for (int identifier : publish.subscriptionIdentifiers()) {
             out.putNumber(identifier);
         }
         MessageFields.put(out, publish.message(), before);
+        if (arrival != 0) {
+            out.putNumber(Integer.toUnsignedLong(arrival));
+        }
     }
 
     private static Publish getPublish(FieldReader in, @Nullable Topic before) {
@@ -95,8 +103,9 @@ final class PacketFields {
         for (int i = 0; i < identifiers.length; i++) {
             identifiers[i] = in.getInt(0, Subscription.IDENTIFIER_MAX);
         }
+        Message message = MessageFields.get(in, before);
         return new Publish(
-                MessageFields.get(in, before),
+                (flags & TIMED) == 0 ? message : message.arrived((int) in.getNumber()),
                 QoS.of(flags & 3),
                 (flags & RETAIN) != 0,
                 (flags & DUP) != 0,
@@ -124,7 +133,7 @@ final class PacketFields {
                 filters.forEach(out::putText);
                 put(out, users);
             }
-            case Publish publish -> put(out, publish, null);
+            case Publish publish -> put(out, publish, null, 0);
             case Connect _, Connack _, Subscribe _, Pingreq _, Pingresp _, Disconnect _, Auth _ ->
                     throw new IllegalArgumentException("belongs to no session: " + packet);
         }

@@ -58,12 +58,17 @@ public final class PeerCodec {
     private PeerCodec() {}
 
     public static byte[] encode(PeerMessage message) {
+        return encode(message, ReceiverClock.UNKNOWN);
+    }
+
+    public static byte[] encode(PeerMessage message, ReceiverClock clock) {
         FieldWriter out = new FieldWriter(SMALL_BYTES);
         switch (message) {
-            case SessionMessage session -> SessionFields.put(out, session);
-            case Publishing publishing -> PublishingFields.put(out.putByte(PUBLISHING), publishing);
+            case SessionMessage session -> SessionFields.put(out, session, clock);
+            case Publishing publishing ->
+                    PublishingFields.put(out.putByte(PUBLISHING), publishing, null, clock);
             case Publishings(var all) -> {
-                PublishingBatch batch = new PublishingBatch();
+                PublishingBatch batch = new PublishingBatch(0, clock);
                 all.forEach(batch::add);
                 return batch.toBytes();
             }

@@ -16,18 +16,16 @@ public final class PublishingBatch {
     private static final int FIRST_BYTES = 256;
 
     private final FieldWriter out;
+    private final ReceiverClock clock;
     private @Nullable Publishing last;
 
-    public PublishingBatch() {
-        this(FIRST_BYTES);
-    }
-
-    public PublishingBatch(int expectedBytes) {
+    public PublishingBatch(int expectedBytes, ReceiverClock clock) {
+        this.clock = clock;
         out = new FieldWriter(Math.max(FIRST_BYTES, expectedBytes)).putByte(PeerCodec.PUBLISHINGS);
     }
 
     public void add(Publishing publishing) {
-        PublishingFields.put(out.putFlag(true), publishing, last);
+        PublishingFields.put(out.putFlag(true), publishing, last, clock);
         last = publishing;
     }
 

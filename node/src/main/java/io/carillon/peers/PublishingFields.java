@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Publications between nodes. */
 final class PublishingFields {
+    /** In place of the QoS: the QoS and the arrival time follow. From feature level 3 on. */
+    private static final int TIMED = 3;
+
     private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
     private static final int PRINCIPAL = 32;
@@ -36,29 +39,33 @@ final class PublishingFields {
 
     private PublishingFields() {}
 
-    static void put(FieldWriter out, Publishing publishing) {
-        put(out, publishing, null);
-    }
-
     /**
      * Writes a publication without what it shares with the one before it.
      *
      * @param before of the same sender, or null
      */
-    static void put(FieldWriter out, Publishing publishing, @Nullable Publishing before) {
+    static void put(
+            FieldWriter out,
+            Publishing publishing,
+            @Nullable Publishing before,
+            ReceiverClock clock) {
         Publication publication = publishing.publication();
         PublishSequence sequence = publication.sequence();
         Principal principal = publication.principal();
+        int arrival = clock.arrivalOf(publication.message());
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
                 .putByte(
-                        publication.qos().level()
+                        (arrival == 0 ? publication.qos().level() : TIMED)
                                 | (publication.retain() ? RETAIN : 0)
                                 | (sequence == null ? 0 : ORIGIN)
                                 | (principal == null ? 0 : PRINCIPAL)
                                 | bits(publication.source())
                                 | (samePublisher ? SAME_PUBLISHER : 0));
+        if (arrival != 0) {
+            out.putByte(publication.qos().level()).putNumber(Integer.toUnsignedLong(arrival));
+        }
         if (!samePublisher) {
             out.putOptionalText(publication.publisherId());
         }
@@ -91,6 +98,9 @@ final class PublishingFields {
     static Publishing get(FieldReader in, @Nullable Publishing before) {
         long receipt = in.getNumber() + (before == null ? 0 : before.receipt());
         int flags = in.getByte();
+        boolean timed = (flags & 3) == TIMED;
+        QoS qos = QoS.of((timed ? in.getByte() : flags) & 3);
+        int arrival = timed ? (int) in.getNumber() : 0;
         Publication same =
                 before != null && (flags & SAME_PUBLISHER) != 0 ? before.publication() : null;
         String publisherId = same == null ? in.getOptionalText() : same.publisherId();
@@ -113,8 +123,8 @@ final class PublishingFields {
         Message message = MessageFields.get(in, topic(before));
         Publication publication =
                 new Publication(
-                        message,
-                        QoS.of(flags & 3),
+                        timed ? message.arrived(arrival) : message,
+                        qos,
                         retain,
                         publisherId,
                         attachment,

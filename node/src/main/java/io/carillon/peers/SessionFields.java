@@ -67,7 +67,7 @@ final class SessionFields {
 
     private SessionFields() {}
 
-    static void put(FieldWriter out, SessionMessage message) {
+    static void put(FieldWriter out, SessionMessage message, ReceiverClock clock) {
         out.putByte(kind(message)).putNumber(number(message));
         switch (message) {
             case Attach attach -> put(out, attach);
@@ -79,11 +79,11 @@ final class SessionFields {
                         .putNumber(reattach.receiveMaximum());
                 putIfPresent(out, reattach.address());
             }
-            case Command(_, SessionCommand command) -> put(out, command);
+            case Command(_, SessionCommand command) -> put(out, command, clock);
             case Attached(_, long attachment, boolean present, boolean durable) ->
                     out.putNumber(attachment).putFlag(present).putFlag(durable);
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
-            case ToClient(_, var packets) -> PacketFields.put(out, packets);
+            case ToClient(_, var packets) -> PacketFields.put(out, packets, clock);
             case Detached _, SessionMessage.Paused _ -> {}
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
@@ -224,16 +224,19 @@ final class SessionFields {
                 expirySeconds);
     }
 
-    private static void put(FieldWriter out, SessionCommand command) {
+    private static void put(FieldWriter out, SessionCommand command, ReceiverClock clock) {
         switch (command) {
             case Detach(boolean dropWill, long expiry, var reason) ->
                     putIfPresent(
                             out.putFlag(dropWill).putNumber(expiry + 1),
                             reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
-            case Packets(var packets) -> PacketFields.put(out, packets);
+            case Packets(var packets) -> PacketFields.put(out, packets, clock);
             case NotSent(var items) ->
-                    PacketFields.put(out, items.stream().map(NotSentPackets::encode).toList());
+                    PacketFields.put(
+                            out,
+                            items.stream().map(NotSentPackets::encode).toList(),
+                            ReceiverClock.UNKNOWN);
             case SessionCommand.Window(int ceiling) -> out.putNumber(ceiling);
             case SessionCommand.Renew(Principal principal, boolean dropWill) -> {
                 principal.putTo(out);

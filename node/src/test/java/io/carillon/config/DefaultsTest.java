@@ -66,6 +66,9 @@ final class DefaultsTest {
             auth.takeover SAME_USER
             auth.userNameAsClientId false
             autoSubscribe.qos 1
+            canary.enabled false
+            canary.interval 10000
+            canary.timeout 5000
             cluster.bind 127.0.0.1:5701
             cluster.compareEvery 3600000
             cluster.discovery SEEDS

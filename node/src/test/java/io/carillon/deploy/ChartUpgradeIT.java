@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.marcnuri.helm.DryRun;
+import com.marcnuri.helm.Helm;
 import io.carillon.config.cluster.ClusterKeys;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -228,6 +230,36 @@ final class ChartUpgradeIT {
         assertEquals(
                 "pre-upgrade,pre-rollback",
                 hook.getMetadata().getAnnotations().get("helm.sh/hook"));
+    }
+
+    @Test
+    void onlyANewReleaseGetsTheCanaryAndKeepsIt() throws IOException {
+        String output =
+                new Helm(copy)
+                        .install()
+                        .withName("carillon")
+                        .withNamespace(Chart.NAMESPACE)
+                        .withKubeConfigContents(kubernetes.kubeConfig())
+                        .disableOpenApiValidation()
+                        .withDryRunOption(DryRun.SERVER)
+                        .withValuesFile(
+                                Files.writeString(
+                                        folder.resolve("new.yaml"), "nodeTls: {generate: never}"))
+                        .call()
+                        .getOutput();
+        Chart installed = Chart.parse(output.split("NOTES:", 2)[1]);
+        assertTrue(enablesCanary(installed));
+
+        kubernetes.runs(installed);
+        assertTrue(enablesCanary(upgrade("{}")));
+        assertFalse(enablesCanary(upgrade("config: {canary: {enabled: false}}")));
+
+        runs("{}");
+        assertFalse(enablesCanary(upgrade("{}")));
+    }
+
+    private static boolean enablesCanary(Chart chart) {
+        return NodePod.of(chart).spec().toString().contains("CARILLON_CANARY_ENABLED");
     }
 
     private void runs(String values) throws IOException {

@@ -14,6 +14,7 @@ import io.carillon.metrics.Table;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
+import io.carillon.node.telemetry.CanaryMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.ProviderMetrics;
@@ -81,6 +82,8 @@ final class MetricsPage {
                         () -> new LogStats(new Durations(), 0, 0),
                         loopDelays));
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
+        tables.addAll(
+                CanaryMetrics.tables(() -> Collections.singletonMap(ANY, null), new Durations()));
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.addAll(

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeerCodecFuzzTest {
 
     static Stream<Arguments> messages() {
-        return PeerCodecTest.messages().map(each -> Arguments.of((Object) PeerCodec.encode(each)));
+        return Stream.concat(PeerCodecTest.messages(), ArrivalTimeTest.messages(7).stream())
+                .map(each -> Arguments.of((Object) PeerCodec.encode(each, arrival -> arrival)));
     }
 
     @MethodSource("messages")

@@ -16,6 +16,7 @@ import io.carillon.api.v1.ConnectorServiceGrpc;
 import io.carillon.api.v1.DeadLetterServiceGrpc;
 import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
+import io.carillon.api.v1.DoctorServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.HistoryServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
@@ -72,6 +73,7 @@ public final class Permissions {
                 DelayedServiceGrpc.getListDelayedMethod(),
                 TopicServiceGrpc.getBrowseTopicsMethod(),
                 InspectionServiceGrpc.getListEndpointsMethod(),
+                DoctorServiceGrpc.getGetCheckupMethod(),
                 LoginServiceGrpc.getLogInMethod(),
                 LoginServiceGrpc.getLogOutMethod(),
                 DiagnosisServiceGrpc.getExplainMethod(),
@@ -112,6 +114,7 @@ public final class Permissions {
                 ClientServiceGrpc.getDisconnectClientMethod(),
                 TopicServiceGrpc.getWatchTopicsMethod(),
                 DiagnosisServiceGrpc.getTraceMethod(),
+                DoctorServiceGrpc.getGetNodeReportMethod(),
                 AclServiceGrpc.getReloadAclMethod(),
                 BanServiceGrpc.getAddBanMethod(),
                 BanServiceGrpc.getLiftBanMethod(),

@@ -32,6 +32,7 @@ final class PlainRoutes {
                             "MessageService/Publish",
                             Form.DELETE_RETAINED),
                     query(GET, "audit", "InspectionService/ListAuditEvents"),
+                    query(GET, "checkup", "DoctorService/GetCheckup"),
                     query(GET, "endpoints", "InspectionService/ListEndpoints"),
                     query(GET, "delayed", "DelayedService/ListDelayed"),
                     query(DELETE, "delayed/{id}", "DelayedService/CancelDelayed"),

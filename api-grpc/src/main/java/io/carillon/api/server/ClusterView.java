@@ -4,18 +4,20 @@ import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.between.DescribeNode;
 import io.carillon.api.between.DescribeShards;
+import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.Node;
 import io.carillon.api.v1.Shard;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Puts together what all nodes say of themselves and of their shards. Blocks. */
-final class ClusterView {
+public final class ClusterView {
     private static final NodeQuestion NODE =
             NodeQuestion.newBuilder().setDescribeNode(DescribeNode.getDefaultInstance()).build();
     private static final NodeQuestion SHARDS =
@@ -25,11 +27,11 @@ final class ClusterView {
 
     private final NodeFanOut nodes;
 
-    ClusterView(NodeFanOut nodes) {
+    public ClusterView(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
-    Cluster cluster() throws Refused {
+    public Cluster cluster() throws Refused {
         NodeDescription self = nodes.ask(nodes.self(), NODE).getNodeDescription();
         NodeFanOut.Said said = nodes.ask(NODE);
         Map<String, Node> all = new TreeMap<>();
@@ -46,19 +48,26 @@ final class ClusterView {
                                                 .build()));
         said.refusals().forEach((name, reason) -> all.put(name, missing(name, reason)));
         all.computeIfPresent(nodes.self(), (_, node) -> node.toBuilder().setSelf(true).build());
-        return Cluster.newBuilder()
-                .setName(self.getCluster())
-                .setSize(self.getSize())
-                .setHasMajority(self.getHasMajority())
-                .setReplicas(self.getReplicas())
-                .addAllZones(self.getZonesList())
-                .setSurvivesZoneLoss(self.getSurvivesZoneLoss())
-                .addAllZoneRisks(self.getZoneRisksList())
-                .setFeatureLevel(self.getNode().getFeatureLevel())
-                .setMaxFeatureLevel(
-                        all.values().stream().mapToInt(Node::getMaxFeatureLevel).min().orElse(0))
-                .addAllNodes(all.values())
-                .build();
+        Cluster.Builder cluster =
+                Cluster.newBuilder()
+                        .setName(self.getCluster())
+                        .setSize(self.getSize())
+                        .setHasMajority(self.getHasMajority())
+                        .setReplicas(self.getReplicas())
+                        .addAllZones(self.getZonesList())
+                        .setSurvivesZoneLoss(self.getSurvivesZoneLoss())
+                        .addAllZoneRisks(self.getZoneRisksList())
+                        .setFeatureLevel(self.getNode().getFeatureLevel())
+                        .setMaxFeatureLevel(
+                                all.values().stream()
+                                        .mapToInt(Node::getMaxFeatureLevel)
+                                        .min()
+                                        .orElse(0))
+                        .addAllNodes(all.values());
+        return ClusterWarnings.addTo(
+                cluster,
+                said.answers().values().stream().map(NodeAnswer::getNodeDescription).toList(),
+                Instant.now());
     }
 
     private static Node missing(String name, Refused reason) {
@@ -79,7 +88,7 @@ final class ClusterView {
      *
      * @param node only those of which it has a replica; all if empty
      */
-    List<Shard> shards(String node) {
+    public List<Shard> shards(String node) {
         ShardTable table = new ShardTable();
         nodes.ask(SHARDS)
                 .answers()

@@ -53,6 +53,9 @@ public final class PeerMessageType {
     /** The round trip of a consumer that falls behind; lossy. */
     public static final byte CONSUMER_LAG = 18;
 
+    /** A request for the monotonic clock that times deliveries. From feature level 3 on. */
+    public static final byte CLOCK = 19;
+
     /** A request: which of the shards led there may have retained topics with these prefixes? */
     public static final byte RETAINED_PROBE = 20;
 

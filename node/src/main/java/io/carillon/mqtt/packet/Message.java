@@ -9,9 +9,8 @@ import java.util.Arrays;
  *
  * @param payload the application's bytes, never written to once the message is made
  * @param expiresAtMillis when it expires, in milliseconds since the epoch, or {@link #NEVER}
- * @param arrival when it came, for the few messages that are timed on their way through this node:
- *     a number that whoever times understands. 0 for all others. It is neither stored nor sent, nor
- *     compared
+ * @param arrival when it came, for the few messages that are timed until their delivery: a number
+ *     that whoever times understands. 0 for all others. It is neither stored nor compared
  */
 public record Message(
         Topic topic,

@@ -149,7 +149,7 @@ public final class Outbound implements TurnWriter {
     private void time(Packet sent) {
         if (sent instanceof Publish publish) {
             int arrival = publish.message().arrival();
-            if (arrival != 0) {
+            if (arrival != 0 && !publish.dup()) {
                 deliveryLoop.latencies().delivered(arrival);
             }
         } else if (timedArrival != 0 && answers(sent, timedPacketId)) {

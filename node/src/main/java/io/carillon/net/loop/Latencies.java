@@ -7,13 +7,16 @@ import io.carillon.timing.Durations;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One event loop's histogram of the time that messages take through this node: one of {@value
+ * One event loop's histogram of the time that messages take through the cluster: one of {@value
  * #TIMED_OF} that its clients publish is timed, so that all others cost no look at a clock. The
  * moment of its arrival goes with the message.
  */
 @OnEventLoop
 public final class Latencies {
     private static final int TIMED_OF = 64;
+
+    /** An arrival that another node has translated can be slightly in the future. */
+    private static final int CLOCK_ERROR_MICROS_MAX = 10_000_000;
 
     private final Durations deliveries = new Durations();
     private final Durations acknowledgements = new Durations();
@@ -32,7 +35,10 @@ public final class Latencies {
     }
 
     private static long nanosSince(int moment) {
-        return TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(moment() - moment));
+        int micros = moment() - moment;
+        return micros < 0 && micros > -CLOCK_ERROR_MICROS_MAX
+                ? 0
+                : TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(micros));
     }
 
     /** A message that arrived then is written to a subscriber. */

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -156,6 +157,11 @@ public final class ClusterCore {
                         sharedDeduplication);
         figures.serve(traffic.dispatcher());
         return traffic.dispatcher();
+    }
+
+    /** Times deliveries across nodes. It reads the real clock, so the simulator omits it. */
+    void timeDeliveries(BooleanSupplier level3) {
+        peers.clocks().start(loop, ends.dispatcher(), level3);
     }
 
     /** The numbers of this node as one of several; any thread. */

@@ -299,7 +299,11 @@ public final class ClusterNode implements Deployment {
     public ShardDelivery shardDelivery(
             Shards shards, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
             throws StartException {
-        return onLoop(() -> core.serve(shards, eventLoops, publisher));
+        return onLoop(
+                () -> {
+                    core.timeDeliveries(shards.features().level3());
+                    return core.serve(shards, eventLoops, publisher);
+                });
     }
 
     @Override

@@ -30,15 +30,16 @@ import java.util.function.Supplier;
 public final class Telemetry implements AutoCloseable {
     private static final long STORE_CHECK_SECONDS = 1;
 
-    private record Http(PrometheusPage page, HttpEndpoint endpoint) {}
+    private record Exporter(PrometheusPage page, Optional<HttpEndpoint> endpoint) {}
 
     private final Readiness readiness;
-    private final Optional<Http> http;
+    private final Optional<Exporter> exporter;
     private final ScheduledFuture<?> storeChecks;
 
-    private Telemetry(Readiness readiness, Optional<Http> http, ScheduledFuture<?> storeChecks) {
+    private Telemetry(
+            Readiness readiness, Optional<Exporter> exporter, ScheduledFuture<?> storeChecks) {
         this.readiness = readiness;
-        this.http = http;
+        this.exporter = exporter;
         this.storeChecks = storeChecks;
     }
 
@@ -56,26 +57,26 @@ public final class Telemetry implements AutoCloseable {
             ScheduledExecutorService timer)
             throws StartException {
         readiness.notReady("start", "the node is starting");
-        Optional<Http> http =
-                config.get(HttpKeys.ENABLED)
+        Optional<Exporter> exporter =
+                config.get(HttpKeys.ENABLED) || config.admin().enabled()
                         ? Optional.of(open(config, metrics, standing, readiness))
                         : Optional.empty();
         ScheduledFuture<?> storeChecks =
                 timer.scheduleAtFixedRate(
                         () -> check(store, readiness), 0, STORE_CHECK_SECONDS, TimeUnit.SECONDS);
-        return new Telemetry(readiness, http, storeChecks);
+        return new Telemetry(readiness, exporter, storeChecks);
     }
 
     /** Shows more of the node's numbers. */
     public Telemetry show(List<Table> tables) {
-        http.ifPresent(open -> tables.forEach(open.page()::show));
+        exporter.ifPresent(open -> tables.forEach(open.page()::show));
         return this;
     }
 
     /** The node serves clients. */
     public void ready(Supplier<Map<String, Instant>> certificates) {
-        if (http.isPresent() && !certificates.get().isEmpty()) {
-            PrometheusPage page = http.get().page();
+        if (exporter.isPresent() && !certificates.get().isEmpty()) {
+            PrometheusPage page = exporter.get().page();
             page.show(
                     Metric.CERTIFICATE_EXPIRY,
                     () -> Collections.min(certificates.get().values()).getEpochSecond());
@@ -86,20 +87,25 @@ public final class Telemetry implements AutoCloseable {
 
     /** Where the endpoint listens, if there is one. */
     public Optional<InetSocketAddress> address() {
-        return http.map(open -> open.endpoint().address());
+        return exporter.flatMap(Exporter::endpoint).map(HttpEndpoint::address);
+    }
+
+    /** Present if Prometheus or the admin API can read it. */
+    public Optional<PrometheusPage> page() {
+        return exporter.map(Exporter::page);
     }
 
     @Override
     public void close() {
         storeChecks.cancel(false);
-        http.ifPresent(
+        exporter.ifPresent(
                 open -> {
-                    open.endpoint().close();
+                    open.endpoint().ifPresent(HttpEndpoint::close);
                     open.page().close();
                 });
     }
 
-    private static Http open(
+    private static Exporter open(
             CarillonConfig config,
             BrokerMetrics metrics,
             Supplier<List<String>> standing,
@@ -108,9 +114,16 @@ public final class Telemetry implements AutoCloseable {
         PrometheusPage page = new PrometheusPage(metrics, config.get(NodeKeys.NAME), Version.TEXT);
         page.show(Metric.READY, () -> readiness.reasons().isEmpty() ? 1 : 0);
         try {
-            return new Http(
+            return new Exporter(
                     page,
-                    HttpEndpoint.open(config.get(HttpKeys.BIND), page::text, standing, readiness));
+                    config.get(HttpKeys.ENABLED)
+                            ? Optional.of(
+                                    HttpEndpoint.open(
+                                            config.get(HttpKeys.BIND),
+                                            page::text,
+                                            standing,
+                                            readiness))
+                            : Optional.empty());
         } catch (IOException e) {
             page.close();
             throw new StartException(

@@ -129,6 +129,7 @@ public final class PublishDispatcher implements ShardDelivery {
     }
 
     /** See {@link #age}. Any thread. */
+    @Override
     public boolean isShardUnavailable(int shard) {
         return toShard(shard).isUnavailable();
     }
@@ -175,6 +176,12 @@ public final class PublishDispatcher implements ShardDelivery {
         Receipt whole = retained.count(receipt == null ? UNREPORTED : receipt.share());
         loop.execute(
                 () -> dispatchOne(publication, retainingStream(publication), RETAINING, whole));
+    }
+
+    @Override
+    public void probe(Publication publication, Receipt receipt) {
+        loop.execute(
+                () -> dispatchOne(publication, retainingStream(publication), RETAINING, receipt));
     }
 
     @Override

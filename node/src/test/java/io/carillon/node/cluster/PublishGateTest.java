@@ -55,6 +55,11 @@ class PublishGateTest {
     /** All subscribers are at an event loop. */
     private static final class Nowhere implements ShardDelivery {
         @Override
+        public void probe(Publication publication, Receipt receipt) {
+            throw new AssertionError("no canary");
+        }
+
+        @Override
         public void hold(Publication publication, String sharedFilter, Receipt receipt) {
             throw new AssertionError("no shared subscriptions");
         }

@@ -43,10 +43,12 @@ import picocli.CommandLine.TypeConversionException;
             "4:not authenticated or not authorized",
             "5:node unreachable",
             "6:timed out",
-            "7:explain: the message would not be delivered"
+            "7:explain: the message would not be delivered",
+            "8:doctor: a finding is at least as severe as --fail-on"
         })
 final class Carillonctl implements AutoCloseable {
     static final int DOES_NOT_ARRIVE = 7;
+    static final int HAS_FINDINGS = 8;
 
     @Option(
             names = {"-a", "--address"},

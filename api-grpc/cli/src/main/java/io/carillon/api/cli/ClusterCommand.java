@@ -28,7 +28,7 @@ import picocli.CommandLine.ParentCommand;
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Shows the nodes and whether the cluster has quorum.")
+    @Command(description = "Shows the nodes, whether the cluster has quorum, and current warnings.")
     void status(@Mixin WatchOptions look) {
         look.run(
                 ctl,
@@ -55,7 +55,12 @@ final class ClusterCommand {
                             .filter(Node::getSelf)
                             .flatMap(node -> node.getDifferingSettingsList().stream())
                             .forEach(each -> head.add("Config mismatch", Cell.bad(each)));
-                    ctl.out().show(cluster, head, NodeTables.list(cluster.getNodesList()));
+                    ctl.out()
+                            .show(
+                                    cluster,
+                                    head,
+                                    NodeTables.list(cluster.getNodesList()),
+                                    FindingTable.of(cluster.getWarningsList()));
                 });
     }
 

@@ -33,6 +33,7 @@ final class Subcommands {
         ALL.put("sink", SinkCommand::new);
         ALL.put("publish", PublishCommand::new);
         ALL.put("subscribe", SubscribeCommand::new);
+        ALL.put("doctor", DoctorCommand::new);
         ALL.put("explain", ExplainCommand::new);
         ALL.put("trace", TraceCommand::new);
         ALL.put("top", TopCommand::new);

@@ -35,10 +35,16 @@ public final class TrafficSender implements Peers {
     private int lastLength;
 
     private final PeerSender sender;
+    private final PeerClocks clocks;
 
     public TrafficSender(PeerSender sender) {
         this.sender = sender;
+        this.clocks = new PeerClocks(sender);
         sender.batchWith(this::close, this::closeAll);
+    }
+
+    public PeerClocks clocks() {
+        return clocks;
     }
 
     @Override
@@ -79,7 +85,11 @@ public final class TrafficSender implements Peers {
     private boolean send(NodeId to, Delivery delivery, PeerMessage message) {
         return message instanceof Publishing publishing
                         && (add(to, delivery, publishing) || open(to, delivery, publishing))
-                || sender.offer(to, delivery, PeerMessageType.TRAFFIC, PeerCodec.encode(message));
+                || sender.offer(
+                        to,
+                        delivery,
+                        PeerMessageType.TRAFFIC,
+                        PeerCodec.encode(message, clocks.of(to)));
     }
 
     /** Adds to the node's batch; false if it has none that takes this. */
@@ -106,7 +116,7 @@ public final class TrafficSender implements Peers {
                 || isLarge(publishing)) {
             return false;
         }
-        PublishingBatch batch = new PublishingBatch(lastLength);
+        PublishingBatch batch = new PublishingBatch(lastLength, clocks.of(to));
         batch.add(publishing);
         open.put(link.peer(), new Open(link, delivery, batch));
         return true;

@@ -1,0 +1,100 @@
+package io.carillon.admin.health;
+
+import io.carillon.admin.reply.Handlers;
+import io.carillon.api.Refused;
+import io.carillon.api.server.ClusterView;
+import io.carillon.api.server.Findings;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.Checkup;
+import io.carillon.api.v1.Cluster;
+import io.carillon.api.v1.DoctorServiceGrpc;
+import io.carillon.api.v1.Finding;
+import io.carillon.api.v1.GetCheckupRequest;
+import io.carillon.api.v1.GetNodeReportRequest;
+import io.carillon.api.v1.Node;
+import io.carillon.api.v1.NodeReport;
+import io.grpc.stub.StreamObserver;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Serves {@code carillonctl doctor}. */
+public final class DoctorService extends DoctorServiceGrpc.DoctorServiceImplBase {
+    private static final int FRAMES_MAX = 40;
+    private static final int THREADS_MAX = 300;
+
+    private final NodeFanOut nodes;
+
+    public DoctorService(NodeFanOut nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Serves this node's share. */
+    public static void register(Handlers handlers, NodeChecklist checklist, HealthMonitor monitor) {
+        handlers.on(
+                GetCheckupRequest.class,
+                _ -> Checkup.newBuilder().addAllFindings(checklist.check()).build());
+        handlers.on(
+                GetNodeReportRequest.class,
+                _ ->
+                        NodeReport.newBuilder()
+                                .setThreads(threads())
+                                .setMetrics(monitor.metrics())
+                                .build());
+    }
+
+    @Override
+    public void getCheckup(GetCheckupRequest request, StreamObserver<Checkup> caller) {
+        Reply.one(caller, () -> checkup(request));
+    }
+
+    @Override
+    public void getNodeReport(GetNodeReportRequest request, StreamObserver<NodeReport> caller) {
+        String node = request.getNode().isEmpty() ? nodes.self() : request.getNode();
+        Reply.one(caller, () -> nodes.ask(node, request).getNodeReport());
+    }
+
+    /** Asks in parallel, so that a hung node costs one timeout. */
+    private Checkup checkup(GetCheckupRequest request) throws Refused {
+        ClusterView view = new ClusterView(nodes);
+        var shards =
+                CompletableFuture.supplyAsync(() -> view.shards(""), Thread::startVirtualThread);
+        var checks =
+                CompletableFuture.supplyAsync(() -> nodes.ask(request), Thread::startVirtualThread);
+        Cluster cluster = view.cluster();
+        List<Finding> found = new ArrayList<>(cluster.getWarningsList());
+        found.addAll(ClusterChecklist.check(cluster, shards.join()));
+        for (Node node : cluster.getNodesList()) {
+            var response = checks.join().answers().get(node.getName());
+            found.addAll(
+                    Findings.on(
+                            node.getName(),
+                            response != null
+                                    ? response.getCheckup().getFindingsList()
+                                    : List.of(
+                                            Findings.warning(
+                                                    "NotChecked",
+                                                    "The node was not checked: it did not respond, or runs an earlier release.",
+                                                    "Start or upgrade it, then repeat the check."))));
+        }
+        return Checkup.newBuilder().addAllFindings(Findings.merge(found)).build();
+    }
+
+    private static String threads() {
+        StringBuilder dump = new StringBuilder();
+        ThreadInfo[] all =
+                ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, FRAMES_MAX);
+        for (ThreadInfo thread : Arrays.copyOf(all, Math.min(all.length, THREADS_MAX))) {
+            dump.append(thread.getThreadName()).append(' ').append(thread.getThreadState());
+            for (StackTraceElement frame : thread.getStackTrace()) {
+                dump.append("\n    at ").append(frame);
+            }
+            dump.append("\n\n");
+        }
+        return dump.toString();
+    }
+}

@@ -1,0 +1,130 @@
+package io.carillon.admin.health;
+
+import static io.carillon.admin.health.Signal.metric;
+import static io.carillon.admin.health.WarningRule.critical;
+import static io.carillon.admin.health.WarningRule.warning;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+
+import java.util.List;
+
+/** Messages are lost, rejected or late. */
+final class MessageWarnings {
+    private MessageWarnings() {}
+
+    static List<WarningRule> lost() {
+        return List.of(
+                warning(
+                        "CarillonMessagesDropped",
+                        metric(
+                                        "carillon_dropped_total",
+                                        "cause",
+                                        "queue-full",
+                                        "too-large",
+                                        "poison-topic")
+                                .plus(
+                                        metric(
+                                                "carillon_queue_left_total",
+                                                "outcome",
+                                                "dropped-disk-budget",
+                                                "dropped-no-group-member",
+                                                "dropped-not-authorized",
+                                                "dropped-rejected"))
+                                .plus(
+                                        metric(
+                                                        "carillon_delayed_rejected_total",
+                                                        "cause",
+                                                        "not-authorized")
+                                                .as("delayed, not-authorized"))
+                                .plus(metric("carillon_mqttsn_dropped_total").as("MQTT-SN"))
+                                .plus(
+                                        metric("carillon_peer_oversized_total")
+                                                .as("too large for a peer"))
+                                .increase(ofHours(1))
+                                .above(0),
+                        "Messages dropped in the last hour ({subject}): {value}.",
+                        "Find the subscriber with carillonctl session list --sort bytes, and the limit or rule with carillonctl explain."),
+                warning(
+                        "CarillonQos0Dropped",
+                        metric("carillon_dropped_total", "cause", "slow-reader", "no-leader-qos0")
+                                .increase(ofMinutes(1))
+                                .above(0)
+                                .lasting(ofMinutes(2)),
+                        "QoS 0 messages dropped in the last minute ({subject}): {value}.",
+                        "Speed up the subscriber, spread its load with a shared subscription, or use QoS 1."),
+                warning(
+                        "CarillonCopiesDiffer",
+                        metric("carillon_shards_diverged_total").increase(ofHours(2)).above(0),
+                        "A replica diverged from the others in the last 2 hours.",
+                        "It is rebuilt automatically. Check the host for disk and memory errors."));
+    }
+
+    static List<WarningRule> rejected() {
+        return List.of(
+                critical(
+                        "CarillonShardsWithoutQuorum",
+                        metric("carillon_cluster_shards_without_quorum").above(0),
+                        "Shards without quorum: {value}. Their sessions and retained messages are unavailable.",
+                        "Start the missing nodes with their data; see carillonctl shard list."),
+                critical(
+                        "CarillonStoreFailed",
+                        metric("carillon_store_failed").above(0),
+                        "The store has failed and rejects writes.",
+                        "The log names the error. Repair the disk, then restart the node."),
+                critical(
+                        "CarillonMessagesRefused",
+                        metric("carillon_publishes_refused_total", "cause", "not-stored")
+                                .increase(ofMinutes(5))
+                                .above(0),
+                        "Messages rejected in the last 5 minutes because they could not be stored: {value}.",
+                        "Check the disks, the retained message limits and the queues of sinks and protected consumers."),
+                warning(
+                        "CarillonQueueReserveInUse",
+                        metric("carillon_queue_reserve_messages_total")
+                                .increase(ofMinutes(10))
+                                .above(0),
+                        "Wills, events and delayed messages that needed the reserve of a full queue in the last 10 minutes: {value}.",
+                        "Restore the consumer of the full sink, work queue or protected session."),
+                critical(
+                        "CarillonCanaryFailing",
+                        metric("carillon_canary_shards_failing").above(0),
+                        "Shards that failed their last canary probe: {value}.",
+                        "Check their leaders with carillonctl shard list, then those nodes' disks and network."));
+    }
+
+    static List<WarningRule> late() {
+        return List.of(
+                warning(
+                        "CarillonAcknowledgementsSlow",
+                        percentSlow("carillon_acknowledgement_seconds")
+                                .above(1)
+                                .lasting(ofMinutes(2)),
+                        "{value}% of the acknowledgements take more than a second.",
+                        "Compare carillon_log_sync_seconds and carillon_peer_round_trip_seconds across nodes."),
+                warning(
+                        "CarillonDeliverySlow",
+                        percentSlow("carillon_delivery_seconds").above(1).lasting(ofMinutes(2)),
+                        "{value}% of the deliveries take more than a second.",
+                        "Look for slow subscribers with carillonctl top, then for slow disks and links."),
+                warning(
+                        "CarillonCanarySlow",
+                        percentSlow("carillon_canary_seconds").above(10).lasting(ofMinutes(2)),
+                        "{value}% of the canary probes take more than a second.",
+                        "Compare carillon_log_sync_seconds and carillon_peer_round_trip_seconds across nodes."),
+                warning(
+                        "CarillonSharedHandoverStuck",
+                        metric("carillon_shared_handover_messages").above(0).lasting(ofMinutes(10)),
+                        "Messages of shared subscriptions that no member has room for: {value}.",
+                        "Start more members of the group, or speed them up."));
+    }
+
+    /** The window is shorter than the rules' duration, so that one failover does not warn. */
+    private static Signal percentSlow(String histogram) {
+        Signal all = metric(histogram + "_count");
+        return all.join(
+                        metric(histogram + "_bucket", "le", "1.0").as(""),
+                        (count, fast) -> count - fast)
+                .increase(ofMinutes(1))
+                .percentOf(all.increase(ofMinutes(1)));
+    }
+}

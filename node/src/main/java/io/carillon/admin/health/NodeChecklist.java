@@ -1,0 +1,148 @@
+package io.carillon.admin.health;
+
+import static io.carillon.api.server.Findings.advice;
+import static io.carillon.api.server.Findings.warning;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.carillon.api.v1.Finding;
+import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.stored.AccessPolicy;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.listener.ClientAuth;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.ListenerType;
+import io.carillon.config.node.CanaryKeys;
+import io.carillon.config.node.Fsync;
+import io.carillon.config.node.HttpKeys;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.StorageKeys;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks one node against the production checklist. It needs no quorum. */
+public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<AclFile> aclFiles) {
+    List<Finding> check() {
+        List<Finding> found = new ArrayList<>();
+        config.listeners().values().forEach(listener -> checkListener(listener, found));
+        checkStorage(found);
+        checkLimits(found);
+        checkMonitoring(found);
+        for (String text : config.deploymentWarnings()) {
+            found.add(
+                    warning(
+                            "Configuration",
+                            text + ".",
+                            "Change the setting, run carillon --check, and restart the node."));
+        }
+        return found;
+    }
+
+    private void checkListener(ListenerConfig listener, List<Finding> found) {
+        String name = "Listener " + listener.name();
+        boolean remote = !listener.bind().isLoopback();
+        if (remote
+                && listener.tls().isEmpty()
+                && listener.type() != ListenerType.MQTTSNS
+                && listener.proxy().isEmpty()) {
+            found.add(
+                    warning(
+                            "Plaintext",
+                            name + " accepts connections without TLS.",
+                            "Enable TLS, or restrict the port to a trusted network; see docs/tls.md."));
+        }
+        if (!policy.deniesAnonymous()
+                && listener.access().applyTo(config.auth()).allowAnonymous() == AnonymousPolicy.TRUE
+                && listener.tls()
+                        .filter(tls -> tls.clientAuth() == ClientAuth.REQUIRED)
+                        .isEmpty()) {
+            found.add(
+                    warning(
+                            "AnonymousAccess",
+                            name + " accepts clients without authentication.",
+                            "Add users, then set auth.allowAnonymous to false; see docs/authentication.md."));
+        }
+        if (listener.access().trustUserName()) {
+            found.add(
+                    warning(
+                            "TrustedUserNames",
+                            name + " lets a client claim any user name.",
+                            "Give the clients credentials, and remove the listener's auth.trustUserName."));
+        }
+        if (!policy.deniesByDefault() && !fileDeniesByDefault(listener)) {
+            found.add(
+                    warning(
+                            "DefaultAllow",
+                            name + " allows every topic that no rule denies.",
+                            "Add ACL rules, then run carillonctl access set --default deny; see docs/acl.md."));
+        }
+    }
+
+    private boolean fileDeniesByDefault(ListenerConfig listener) {
+        Optional<Path> path = listener.access().aclFile().or(() -> config.find(AclKeys.FILE));
+        return aclFiles.stream()
+                .anyMatch(file -> path.equals(Optional.of(file.path())) && !file.allowsByDefault());
+    }
+
+    private void checkStorage(List<Finding> found) {
+        if (!config.dataDir().isAbsolute()) {
+            found.add(
+                    warning(
+                            "RelativeDataDir",
+                            "node.dataDir is relative: started from another directory, the node is empty.",
+                            "Set it to an absolute path on a persistent disk."));
+        }
+        if (!(config.get(StorageKeys.FSYNC) instanceof Fsync.Always)) {
+            found.add(
+                    warning(
+                            "Fsync",
+                            "A power failure can lose acknowledged messages.",
+                            "Set storage.fsync to always."));
+        }
+    }
+
+    private void checkLimits(List<Finding> found) {
+        int connections = config.get(MqttKeys.MAX_CONNECTIONS);
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                && system.getMaxFileDescriptorCount() <= connections) {
+            found.add(
+                    warning(
+                            "FileLimit",
+                            "The open file limit of "
+                                    + system.getMaxFileDescriptorCount()
+                                    + " is too low for "
+                                    + connections
+                                    + " connections.",
+                            "Raise ulimit -n (LimitNOFILE), or lower mqtt.maxConnections."));
+        }
+        if (config.get(MqttKeys.MAX_CONNECTIONS_PER_ADDRESS) == 0
+                && config.get(MqttKeys.MAX_CONNECTIONS_PER_USER) == 0) {
+            found.add(
+                    advice(
+                            "ConnectionLimits",
+                            "One user or address can use up all connections.",
+                            "Set mqtt.maxConnectionsPerUser or mqtt.maxConnectionsPerAddress."));
+        }
+    }
+
+    private void checkMonitoring(List<Finding> found) {
+        if (!config.get(HttpKeys.ENABLED)) {
+            found.add(
+                    warning(
+                            "MetricsOff",
+                            "Metrics and health checks are not served.",
+                            "Set http.enabled to true, and load the alerts; see docs/monitoring.md."));
+        }
+        if (!config.get(CanaryKeys.ENABLED)) {
+            found.add(
+                    advice(
+                            "CanaryOff",
+                            "The canary is off, so a stalled shard shows only when clients need it.",
+                            "Set canary.enabled to true."));
+        }
+    }
+}

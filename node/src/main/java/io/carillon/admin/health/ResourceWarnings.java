@@ -1,0 +1,79 @@
+package io.carillon.admin.health;
+
+import static io.carillon.admin.health.Signal.metric;
+import static io.carillon.admin.health.WarningRule.critical;
+import static io.carillon.admin.health.WarningRule.warning;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+
+import java.util.List;
+
+/** Something expires or runs out. */
+final class ResourceWarnings {
+    private ResourceWarnings() {}
+
+    static List<WarningRule> expiry() {
+        return List.of(
+                warning(
+                        "CarillonCertificateEnds",
+                        metric("carillon_tls_expiry_timestamp_seconds", "certificate")
+                                .dueWithin(ofDays(14)),
+                        "The certificate of {subject} is valid only until {time}.",
+                        "Replace its files; the node reloads them."),
+                critical(
+                        "CarillonSigningKeysExpiring",
+                        metric("carillon_identity_provider_keys_age_seconds", "provider")
+                                .above(12 * 3_600),
+                        "The signing keys ({subject}) were not refreshed for 12 hours. After 24, all tokens are rejected.",
+                        "Restore access to the identity provider; the log has the error."),
+                warning(
+                        "CarillonApiTokenExpiring",
+                        metric("carillon_api_token_expiry_timestamp_seconds", "token")
+                                .dueWithin(ofDays(7)),
+                        "An API token is valid only until {time}.",
+                        "Find it with carillonctl token list, replace it, and revoke it."),
+                warning(
+                        "CarillonClockWrong",
+                        metric("carillon_clock_ahead_seconds")
+                                .where(seconds -> Math.abs(seconds) >= 1),
+                        "The system clock differs from cluster time by {value} s.",
+                        "Run NTP on all hosts."));
+    }
+
+    static List<WarningRule> capacity() {
+        return List.of(
+                critical(
+                        "CarillonDiskFull",
+                        usableBytes().below(0),
+                        "Free disk space is below storage.diskFreeMin, so messages that must be stored are rejected.",
+                        "Free space or enlarge the disk; carillonctl session list --sort bytes shows the largest queues."),
+                warning(
+                        "CarillonDiskFills",
+                        usableBytes()
+                                .above(0)
+                                .join(
+                                        usableBytes().delta(ofHours(6)),
+                                        (left, change) -> left + 4 * change)
+                                .below(0)
+                                .lasting(ofHours(1)),
+                        "At the rate of the last 6 hours, the disk will be full within a day.",
+                        "Enlarge the disk, or remove what grows: queues, retained messages or other files."),
+                warning(
+                        "CarillonQueueBudgetRunsOut",
+                        metric("carillon_queue_budget_left_seconds", "client").below(12 * 3_600),
+                        "The queue of {subject} exhausts its disk budget within 12 hours.",
+                        "Bring the consumer back, delete its session, or raise storage.queueBudget."),
+                warning(
+                        "CarillonFilesShort",
+                        metric("process_files_open_files")
+                                .percentOf(metric("process_files_max_files"))
+                                .above(85),
+                        "{value}% of the open file limit is in use.",
+                        "Raise ulimit -n (LimitNOFILE) and restart the node."));
+    }
+
+    private static Signal usableBytes() {
+        return metric("carillon_disk_free_bytes")
+                .join(metric("carillon_disk_free_min_bytes"), (free, min) -> free - min);
+    }
+}

@@ -1,0 +1,74 @@
+package io.carillon.node.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.loop.Loop;
+import io.carillon.net.loop.Latencies;
+import io.carillon.peers.ReceiverClock;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Translates the arrival time of a sampled message to the clock of the node that it is sent to.
+ * Delivery latency then includes the network and all send queues, and does not depend on NTP. On
+ * the cluster loop.
+ */
+public final class PeerClocks {
+    private static final long INTERVAL_MILLIS = 2_000;
+
+    private final PeerSender sender;
+    private final Map<NodeId, ClockOffset> offsets = new HashMap<>();
+
+    PeerClocks(PeerSender sender) {
+        this.sender = sender;
+    }
+
+    /** Below feature level 3 nothing is measured, so no arrival time is sent. */
+    public void start(Loop loop, PeerMessageDispatcher dispatcher, BooleanSupplier level3) {
+        dispatcher.onQuestion(
+                PeerMessageType.CLOCK,
+                (_, request) ->
+                        request.answer(
+                                ByteBuffer.allocate(Integer.BYTES)
+                                        .putInt(Latencies.moment())
+                                        .array()));
+        dispatcher.onDown(offsets::remove);
+        dispatcher.onUp((peer, _) -> offsets.remove(peer));
+        poll(loop, level3);
+    }
+
+    private void poll(Loop loop, BooleanSupplier level3) {
+        loop.schedule(INTERVAL_MILLIS, () -> poll(loop, level3));
+        if (level3.getAsBoolean()) {
+            sender.others().forEach(this::measure);
+        }
+    }
+
+    private void measure(NodeId peer) {
+        PeerLink link = sender.link(peer);
+        if (link == null || !link.isUp()) {
+            return;
+        }
+        int sent = Latencies.moment();
+        var _ =
+                link.call(PeerMessageType.CLOCK, new byte[0], INTERVAL_MILLIS)
+                        .thenAccept(
+                                response -> {
+                                    int remote = ByteBuffer.wrap(response).getInt();
+                                    offsets.computeIfAbsent(peer, _ -> new ClockOffset())
+                                            .measured(sent, remote, Latencies.moment());
+                                });
+    }
+
+    ReceiverClock of(NodeId peer) {
+        return arrival -> {
+            ClockOffset offset = offsets.get(peer);
+            return offset == null ? 0 : offset.toRemote(arrival);
+        };
+    }
+}

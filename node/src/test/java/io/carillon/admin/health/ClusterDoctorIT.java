@@ -1,0 +1,111 @@
+package io.carillon.admin.health;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.e2e.client.ClientKind;
+import io.carillon.e2e.client.ClientOptions;
+import io.carillon.e2e.client.Clients;
+import io.carillon.e2e.client.Endpoint;
+import io.carillon.e2e.client.Message;
+import io.carillon.e2e.client.TestClient;
+import io.carillon.e2e.client.Transport;
+import io.carillon.testing.Carillonctl;
+import io.carillon.testing.cluster.ClusterNode;
+import io.carillon.testing.cluster.RunningCluster;
+import io.carillon.testing.cluster.WithClusters;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Delivery latency, canary and doctor across nodes. */
+@WithClusters
+final class ClusterDoctorIT {
+    @RegisterExtension
+    static final RunningCluster THREE =
+            RunningCluster.onLoopback(
+                    3, "cluster.shards=3", "canary.enabled=true", "canary.interval=100ms");
+
+    private static final String TIMED = "carillon_delivery_seconds_count";
+    private static final String LATENCY = "carillon_delivery_seconds_sum";
+
+    @TempDir Path home;
+    @AutoClose private final Clients clients = new Clients();
+
+    @Test
+    void delaysAndFailuresOfOtherNodesShow() {
+        List<ClusterNode> nodes = THREE.cluster().nodes();
+        ClusterNode first = nodes.getFirst();
+        double records = first.metric("carillon_log_records_total");
+        first.await(
+                "committed probes",
+                () ->
+                        first.metric("carillon_canary_seconds_count") > 30
+                                && first.metric("carillon_log_records_total") > records + 10);
+        TestClient publisher = connect(first, ClientOptions.transientSession("publisher"));
+        awaitTimed(publisher, nodes.get(1), ClientOptions.durableSession("durable"));
+        awaitTimed(publisher, nodes.get(2), ClientOptions.transientSession("transient"));
+        assertAStallCounts(publisher, first, nodes.get(2));
+
+        Carillonctl ctl = new Carillonctl(first.adminAddress(), home);
+        ctl.expect("DefaultAllow \\(\\S+, \\S+, \\S+\\)", "doctor", "--fail-on=never");
+        nodes.get(1).kill();
+        ctl.expect("CarillonNodeDown", "cluster", "status");
+        nodes.get(2).kill();
+        first.await(
+                "the warning", () -> ctl.run("cluster", "status").contains("CarillonNoMajority"));
+        ctl.expect(
+                8,
+                "(?s)CarillonNoMajority.*Wrote",
+                "doctor",
+                "--bundle",
+                home.resolve("support.zip").toString());
+    }
+
+    private void awaitTimed(TestClient publisher, ClusterNode at, ClientOptions options) {
+        TestClient subscriber = connect(at, options);
+        subscriber.subscribe(options.clientId(), 1);
+        long begin = System.nanoTime();
+        at.await(
+                "a timed delivery",
+                () -> {
+                    publish(publisher, options.clientId(), 1);
+                    subscriber.receive(64);
+                    return at.metric(TIMED) > 0;
+                });
+        assertTrue(at.metric(LATENCY) < (System.nanoTime() - begin) / 1e9);
+    }
+
+    private static void assertAStallCounts(TestClient publisher, ClusterNode from, ClusterNode to) {
+        double timed = to.metric(TIMED);
+        double latency = to.metric(LATENCY);
+        to.process().pause();
+        publish(publisher, "transient", 0);
+        // Acknowledged after the others have arrived.
+        publisher.publish(Message.of("unsubscribed", "", 1));
+        long begin = System.nanoTime();
+        from.await("a stall of 400 ms", () -> System.nanoTime() - begin > 400_000_000);
+        to.process().resume();
+
+        to.await("the delivery", () -> to.metric(TIMED) > timed);
+        assertTrue(to.metric(LATENCY) - latency > 0.2);
+    }
+
+    /** One of these is sampled. */
+    private static void publish(TestClient publisher, String topic, int qos) {
+        for (int i = 0; i < 64; i++) {
+            publisher.publish(Message.of(topic, "", qos));
+        }
+    }
+
+    private TestClient connect(ClusterNode at, ClientOptions options) {
+        return clients.connect(
+                ClientKind.HIVEMQ_5,
+                new Endpoint(
+                        Transport.TCP, at.host().address(), at.mqtt().getPort(), Optional.empty()),
+                options);
+    }
+}
