@@ -1,8 +1,8 @@
 package io.carillon.node;
 
 import io.carillon.admin.backup.LastBackup;
-import io.carillon.admin.token.StoredTokens;
 import io.carillon.admin.health.HealthMonitor;
+import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;

@@ -28,8 +28,7 @@ final class ResourceWarnings {
                         "Restore access to the identity provider; the log has the error."),
                 warning(
                         "CarillonApiTokenExpiring",
-                        metric("carillon_api_token_expiry_timestamp_seconds", "token")
-                                .dueWithin(ofDays(7)),
+                        metric("carillon_api_token_expiry_timestamp_seconds").dueWithin(ofDays(7)),
                         "An API token is valid only until {time}.",
                         "Find it with carillonctl token list, replace it, and revoke it."),
                 warning(

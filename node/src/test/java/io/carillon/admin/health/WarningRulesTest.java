@@ -1,0 +1,124 @@
+package io.carillon.admin.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.api.v1.Finding;
+import io.carillon.metrics.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each warning against the metrics of its failure. */
+final class WarningRulesTest {
+    private final List<WarningRule> rules = HealthMonitor.rules();
+    private int minute;
+
+    /** A series is {@code NAME[:LABEL:VALUE]=START[+PER_MINUTE]}. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Overloaded | overload=1
+                    ConnectionsRefused | sessions_refused_total=0+1
+                    LoginsFailing | connects_unavailable_total=0+3
+                    LoginsRejected | connects_total:outcome:refused=0+20 connects_total:outcome:accepted=0+1
+                    IdentityProviderDown | identity_provider_up:provider:clients=0
+                    MetadataStale | metadata_stale_shards=1
+                    MessagesDropped | queue_left_total:outcome:dropped-disk-budget=0+1
+                    Qos0Dropped | dropped_total:cause:slow-reader=0+1
+                    CopiesDiffer | shards_diverged_total=1
+                    ShardsWithoutQuorum | cluster_shards_without_quorum=2
+                    StoreFailed | store_failed=1
+                    MessagesRefused | publishes_refused_total:cause:not-stored=0+1
+                    QueueReserveInUse | queue_reserve_messages_total=0+1
+                    CanaryFailing | canary_shards_failing=1
+                    AcknowledgementsSlow | acknowledgement_seconds_count=0+100 acknowledgement_seconds_bucket:le:1.0=0+98
+                    DeliverySlow | delivery_seconds_count=0+100 delivery_seconds_bucket:le:1.0=0+98
+                    CanarySlow | canary_seconds_count=0+10 canary_seconds_bucket:le:1.0=0+8
+                    SharedHandoverStuck | shared_handover_messages=1
+                    SinkDown | sink_failing_queues:sink:s=1
+                    SinkBehind | sink_oldest_age_seconds:sink:s=301
+                    SinkMissesMessages | sink_lost_total:sink:s=0+1
+                    SinkHasDeadLetters | sink_dead_letter_queue_messages:sink:s=1
+                    BridgeDown | bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0+1
+                    BridgeMissesMessages | bridge_refused_total:bridge:b=0+1
+                    WorkQueueFull | work_queue_rejected_total=0+1
+                    WorkQueueStalled | work_queue_oldest_age_seconds:queue:q=601 work_queue_acknowledged_total:queue:q=5
+                    WorkQueueHasDeadLetters | work_queue_dead_letters:queue:q=1
+                    CertificateEnds | tls_expiry_timestamp_seconds:certificate:admin.tls=1000000
+                    SigningKeysExpiring | identity_provider_keys_age_seconds:provider:clients=50000
+                    ApiTokenExpiring | api_token_expiry_timestamp_seconds=500000
+                    ClockWrong | clock_ahead_seconds=-2
+                    DiskFull | disk_free_bytes=9 disk_free_min_bytes=10
+                    DiskFills | disk_free_bytes=150+-1 disk_free_min_bytes=10
+                    QueueBudgetRunsOut | queue_budget_left_seconds:client:c=600
+                    """)
+    void aFailureRaisesOnlyItsWarning(String alert, String series) throws IOException {
+        assertEquals(List.of("Carillon" + alert), after(100, series));
+        assertEquals(List.of(), after(15, "ready=1"));
+
+        assertTrue(
+                Files.readString(Path.of("docs/monitoring.md"))
+                        .contains("# Carillon" + alert + "\n"),
+                "has a runbook entry");
+        String metric = "`carillon_" + series.replaceFirst("(_count)?[:=].*", "") + "`";
+        assertTrue(Files.readString(Path.of("docs/metrics.md")).contains(metric), metric);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dropped_total:cause:offline-qos0=0+9 dropped_total:cause:expired=0+9",
+                "connects_total:outcome:refused=0+20 connects_total:outcome:accepted=0+20",
+                "bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0",
+                "delivery_seconds_count=0+1000 delivery_seconds_bucket:le:1.0=0+999",
+                "disk_free_bytes=11 disk_free_min_bytes=10",
+                "api_token_expiry_timestamp_seconds=0"
+            })
+    void normalEventsRaiseNone(String series) {
+        assertEquals(List.of(), after(100, series));
+    }
+
+    @Test
+    void oneLostMessageWarnsAtOnceAndForAnHour() {
+        String series = "dropped_total:cause:queue-full=1";
+        assertEquals(List.of("CarillonMessagesDropped"), after(1, series));
+        assertEquals(List.of("CarillonMessagesDropped"), after(59, series));
+        assertEquals(List.of(), after(4, series));
+    }
+
+    private List<String> after(int minutes, String series) {
+        List<String> ids = List.of();
+        for (int end = minute + minutes; minute < end; minute++) {
+            Reading reading =
+                    Reading.of(
+                            Stream.of(series.split(" ", -1)).map(this::sample).toList(),
+                            60L * minute,
+                            60L * minute);
+            ids =
+                    rules.stream()
+                            .flatMap(rule -> rule.evaluate(reading))
+                            .map(Finding::getId)
+                            .toList();
+        }
+        return ids;
+    }
+
+    private Sample sample(String series) {
+        String[] parts = (series + "+0").split("[=+]", -1);
+        String[] name = (parts[0] + ":node:n1").split(":", -1);
+        return new Sample(
+                "carillon_" + name[0],
+                Map.of(name[1], name[2]),
+                Double.parseDouble(parts[1]) + minute * Double.parseDouble(parts[2]));
+    }
+}
