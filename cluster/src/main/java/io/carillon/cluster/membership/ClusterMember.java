@@ -10,6 +10,7 @@ import com.hazelcast.core.LifecycleEvent;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.Loop;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,7 @@ public final class ClusterMember {
     private final InstantSource clock;
     private final Members members;
     private final LinkedMembers linked;
+    private final JoinInterceptor interceptor;
     private final HazelcastInstance hazelcast;
     private final List<Shared> maps = new ArrayList<>();
     private volatile boolean leaving;
@@ -50,12 +53,14 @@ public final class ClusterMember {
             InstantSource clock,
             Members members,
             LinkedMembers linked,
+            JoinInterceptor interceptor,
             HazelcastInstance hazelcast) {
         this.settings = settings;
         this.loop = loop;
         this.clock = clock;
         this.members = members;
         this.linked = linked;
+        this.interceptor = interceptor;
         this.hazelcast = hazelcast;
     }
 
@@ -65,6 +70,7 @@ public final class ClusterMember {
      *
      * @param loop where everything is told and asked
      * @param finalized completes once the cluster is at feature level 3
+     * @param mayRunOlderRelease whether, until then, a host may connect without TLS; may block
      * @throws JoinFailed if the address can't be bound, or the nodes there refuse this one
      */
     public static ClusterMember start(
@@ -72,12 +78,13 @@ public final class ClusterMember {
             Loop loop,
             InstantSource clock,
             Optional<PeerTls> peerTls,
-            CompletionStage<?> finalized)
+            CompletionStage<?> finalized,
+            Predicate<InetAddress> mayRunOlderRelease)
             throws JoinFailed {
         OwnName.SYSTEM.await(settings.reachedAt());
         Members members = new Members(loop, clock, settings.card());
         LinkedMembers linked = new LinkedMembers(settings, loop, clock, members::update);
-        MemberTls tls = new MemberTls(peerTls);
+        MemberTls tls = new MemberTls(peerTls, mayRunOlderRelease);
         finalized.thenRun(
                 () -> {
                     tls.finalized();
@@ -89,7 +96,8 @@ public final class ClusterMember {
                         tls,
                         (node, address) -> loop.offer(() -> linked.discovered(node, address)));
         HazelcastInstance hazelcast = launch(settings, members, interceptor, tls);
-        ClusterMember member = new ClusterMember(settings, loop, clock, members, linked, hazelcast);
+        ClusterMember member =
+                new ClusterMember(settings, loop, clock, members, linked, interceptor, hazelcast);
         String refusal = Admission.of(member.cards()).refused().get(settings.card());
         if (refusal != null) {
             member.leave();
@@ -118,6 +126,11 @@ public final class ClusterMember {
     /** The number of members in other Hazelcast clusters. Any thread. */
     public int linkedCount() {
         return linked.count();
+    }
+
+    /** A recent TLS failure that kept a node from becoming a member. Any thread. */
+    public Optional<String> tlsFailure() {
+        return interceptor.tlsFailure(System.nanoTime());
     }
 
     /** Who is there. */

@@ -6,9 +6,13 @@ import io.carillon.timing.ThrottledLog;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +32,12 @@ final class JoinInterceptor implements MemberSocketInterceptor {
 
     private static final int HANDSHAKE_MILLIS_MAX = 10_000;
 
+    /** Longer than the interval at which Hazelcast looks for other members. */
+    private static final long FAILURE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    private record TlsFailure(NodeId node, String text, long nanos) {}
+
+    private final AtomicReference<@Nullable TlsFailure> lastFailure = new AtomicReference<>();
     private final Greeting own;
     private final MemberTls tls;
     private final BiConsumer<NodeId, HostPort> otherVersion;
@@ -85,16 +95,29 @@ final class JoinInterceptor implements MemberSocketInterceptor {
     private void secure(Socket socket, boolean isClient, Greeting other) throws IOException {
         try {
             tls.secure(socket, isClient, other.details());
+            TlsFailure last = lastFailure.get();
+            if (last != null && last.node().equals(other.node())) {
+                lastFailure.compareAndSet(last, null);
+            }
         } catch (SSLException e) {
-            say(
+            String text =
                     ("TLS failure with node %s at %s on cluster.bind: %s; check that cluster.tls of each node"
                                     + " trusts the other's CA")
                             .formatted(
                                     other.node(),
                                     socket.getInetAddress().getHostAddress(),
-                                    e.getMessage()));
+                                    e.getMessage());
+            lastFailure.set(new TlsFailure(other.node(), text, System.nanoTime()));
+            say(text);
             throw e;
         }
+    }
+
+    /** The latest TLS failure, unless it is old or that node has connected since. */
+    Optional<String> tlsFailure(long nowNanos) {
+        return Optional.ofNullable(lastFailure.get())
+                .filter(last -> nowNanos - last.nanos() < FAILURE_NANOS_MAX)
+                .map(TlsFailure::text);
     }
 
     /**

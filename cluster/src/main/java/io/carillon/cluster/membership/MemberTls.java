@@ -3,10 +3,12 @@ package io.carillon.cluster.membership;
 import io.carillon.cluster.tls.PeerTls;
 import io.carillon.cluster.tls.TlsHandshake;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +28,12 @@ final class MemberTls {
     private record Connection(@Nullable SSLEngine engine, Runnable close) {}
 
     private final @Nullable PeerTls tls;
+    private final Predicate<InetAddress> mayRunOlderRelease;
     private final Map<Socket, Connection> connections = new ConcurrentHashMap<>();
     private volatile boolean finalized;
 
-    MemberTls(Optional<PeerTls> tls) {
+    MemberTls(Optional<PeerTls> tls, Predicate<InetAddress> mayRunOlderRelease) {
+        this.mayRunOlderRelease = mayRunOlderRelease;
         this.tls = tls.orElse(null);
         tls.ifPresent(each -> each.onAuthorityRemoved(this::closeDisallowed));
     }
@@ -57,7 +61,7 @@ final class MemberTls {
         SSLEngine engine = null;
         if (peer != null && peer.offersTls()) {
             engine = tls.newEngine(isClient);
-            // A node with an empty disk learns the level here, before it can relay anything.
+            // A node with an empty disk learns the level here.
             if ((TlsHandshake.run(engine, socket, finalized ? FINALIZED : 0) & FINALIZED) != 0) {
                 finalized();
             }
@@ -66,6 +70,11 @@ final class MemberTls {
                     peer == null
                             ? "its release has no TLS on this port, which feature level 3 requires"
                             : "it has no cluster.tls, and cluster.tls.allowPlaintext is false");
+        } else if (!tls.allowsPlaintext() && !mayRunOlderRelease.test(socket.getInetAddress())) {
+            throw new SSLException(
+                    "its release has no TLS on this port, and its host presented no trusted certificate on this node's"
+                            + " cluster.peerBind port (if it uses another port or address, set cluster.tls.allowPlaintext until this"
+                            + " node has joined)");
         }
         connections.keySet().removeIf(Socket::isClosed);
         connections.put(socket, new Connection(engine, () -> {}));

@@ -65,7 +65,9 @@ class JoinInterceptorTest {
         Map<NodeId, HostPort> found = new HashMap<>();
         JoinInterceptor interceptor =
                 new JoinInterceptor(
-                        greeting("one", 1), new MemberTls(Optional.empty()), found::put);
+                        greeting("one", 1),
+                        new MemberTls(Optional.empty(), _ -> false),
+                        found::put);
         try (Line line = new Line()) {
             new Greeting(
                             "one",
@@ -168,7 +170,7 @@ class JoinInterceptorTest {
     }
 
     private static JoinInterceptor interceptor(Greeting own) {
-        return new JoinInterceptor(own, new MemberTls(Optional.empty()), (_, _) -> {});
+        return new JoinInterceptor(own, new MemberTls(Optional.empty(), _ -> false), (_, _) -> {});
     }
 
     private static CompletableFuture<Void> accept(Greeting own, Socket socket) {

@@ -22,8 +22,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +40,7 @@ final class MemberTlsTest {
 
     private final X509Bundle ca = authority();
     private final X509Bundle otherCa = authority();
-    private final MemberTls node = new MemberTls(Optional.of(tls(ca, false, ca)));
+    private final MemberTls node = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
     @AutoClose private final Line line = new Line();
 
     MemberTlsTest() throws Exception {}
@@ -46,7 +48,10 @@ final class MemberTlsTest {
     @Test
     void anUntrustedClientIsRejected() throws Exception {
         FutureTask<Boolean> client =
-                secure(new MemberTls(Optional.of(tls(otherCa, false, ca))), line.dialled, true);
+                secure(
+                        new MemberTls(Optional.of(tls(otherCa, false, ca)), _ -> true),
+                        line.dialled,
+                        true);
         assertThrows(SSLException.class, () -> node.secure(line.accepted, false, WITH_TLS));
         assertThrows(ExecutionException.class, client::get);
         assertThrows(IllegalStateException.class, () -> node.attach(line.accepted, () -> {}));
@@ -55,7 +60,10 @@ final class MemberTlsTest {
     @Test
     void anUntrustedServerIsRejected() throws Exception {
         FutureTask<Boolean> server =
-                secure(new MemberTls(Optional.of(tls(otherCa, false, ca))), line.accepted, false);
+                secure(
+                        new MemberTls(Optional.of(tls(otherCa, false, ca)), _ -> true),
+                        line.accepted,
+                        false);
         assertThrows(SSLException.class, () -> node.secure(line.dialled, true, WITH_TLS));
         assertThrows(ExecutionException.class, server::get);
     }
@@ -74,15 +82,42 @@ final class MemberTlsTest {
 
     @Test
     void aNewNodeRequiresTlsOnceItHasMetAFinalizedOne() throws Exception {
-        MemberTls finalized = new MemberTls(Optional.of(tls(ca, false, ca)));
+        MemberTls finalized = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
         finalized.finalized();
         connect(finalized);
         assertThrows(SSLException.class, () -> node.secure(line.accepted, false, null));
     }
 
     @Test
+    void aNewNodeRejectsAnOlderReleaseWhoseHostIsNotAuthenticated() throws Exception {
+        MemberTls empty = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> false);
+        assertThrows(SSLException.class, () -> empty.secure(line.accepted, false, null));
+        assertThrows(SSLException.class, () -> empty.secure(line.dialled, true, null));
+        assertThrows(IllegalStateException.class, () -> empty.attach(line.accepted, () -> {}));
+    }
+
+    @Test
+    void aFailureIsReportedUntilItIsOldOrThatNodeConnects() throws Exception {
+        JoinInterceptor interceptor =
+                new JoinInterceptor(greeting(1, WITH_TLS), node, (_, _) -> {});
+        greeting(2, WITHOUT_TLS).write(line.dialled.getOutputStream());
+        assertThrows(SSLException.class, () -> interceptor.onAccept(line.accepted));
+        long now = System.nanoTime();
+        assertTrue(interceptor.tlsFailure(now).orElseThrow().contains("it has no cluster.tls"));
+        assertEquals(Optional.empty(), interceptor.tlsFailure(now + TimeUnit.MINUTES.toNanos(1)));
+
+        greeting(2, null).write(line.dialled.getOutputStream());
+        interceptor.onAccept(line.accepted);
+        assertEquals(Optional.empty(), interceptor.tlsFailure(now));
+    }
+
+    private static Greeting greeting(int number, Greeting.@Nullable Details details) {
+        return new Greeting("tls", Cards.card(number).node(), Cards.card(number).peer(), details);
+    }
+
+    @Test
     void plaintextCanBeAllowedAfterFinalize() throws Exception {
-        MemberTls lenient = new MemberTls(Optional.of(tls(ca, true, ca)));
+        MemberTls lenient = new MemberTls(Optional.of(tls(ca, true, ca)), _ -> false);
         lenient.finalized();
         lenient.secure(line.accepted, false, WITHOUT_TLS);
         assertNull(lenient.attach(line.accepted, () -> {}));
@@ -90,7 +125,7 @@ final class MemberTlsTest {
 
     @Test
     void dataSurvivesFragmentationAndKeyUpdates() throws Exception {
-        MemberTls peer = new MemberTls(Optional.of(tls(ca, false, ca)));
+        MemberTls peer = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
         connect(peer);
         SSLEngine client = peer.attach(line.dialled, () -> {});
         SSLEngine server = node.attach(line.accepted, () -> {});

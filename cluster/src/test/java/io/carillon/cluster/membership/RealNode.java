@@ -52,7 +52,12 @@ final class RealNode implements MembersListener, AutoCloseable {
             return new RealNode(
                     loop,
                     ClusterMember.start(
-                            settings, loop, InstantSource.system(), tls, new CompletableFuture<>()),
+                            settings,
+                            loop,
+                            InstantSource.system(),
+                            tls,
+                            new CompletableFuture<>(),
+                            _ -> false),
                     bounds);
         } catch (JoinFailed e) {
             loop.close();

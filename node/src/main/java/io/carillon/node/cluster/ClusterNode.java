@@ -14,6 +14,7 @@ import io.carillon.cluster.membership.ClusterMember;
 import io.carillon.cluster.membership.ClusterTime;
 import io.carillon.cluster.membership.JoinFailed;
 import io.carillon.cluster.membership.LookupMap;
+import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.SharedMap;
 import io.carillon.cluster.membership.SharedMapSettings;
@@ -60,17 +61,22 @@ import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -346,15 +352,17 @@ public final class ClusterNode implements Deployment {
                 setup.core().placement().voter(),
                 log);
         CompletableFuture<Void> finalized = features.reached(FeatureLevel.V3);
+        MemberSettings settings = setup.member(links.address().getPort());
         ClusterMember joining;
         try {
             joining =
                     ClusterMember.start(
-                            setup.member(links.address().getPort()),
+                            settings,
                             links.loop(),
                             InstantSource.system(),
                             links.tls(),
-                            finalized);
+                            finalized,
+                            mayRunOlderRelease(settings.card().peer().port()));
         } catch (JoinFailed e) {
             throw new StartException(String.valueOf(e.getMessage()));
         }
@@ -394,6 +402,19 @@ public final class ClusterNode implements Deployment {
                 });
     }
 
+    /**
+     * A new node does not know whether its cluster is finalized, and would bring in the members,
+     * time and bans of an unauthenticated peer. So the peer's host must first authenticate on the
+     * links' port.
+     */
+    private Predicate<InetAddress> mayRunOlderRelease(int peerPort) {
+        boolean wasMember = new StoredBootstrapRecord(store, ClusterCore.SPACE).held() != null;
+        return host ->
+                wasMember
+                        || core.joined().state() == Future.State.SUCCESS
+                        || links.findsOlderRelease(new InetSocketAddress(host, peerPort));
+    }
+
     @Override
     public CompletableFuture<Void> serving() {
         return core.joined();
@@ -406,7 +427,14 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public List<String> problems() {
-        return core.health().problems();
+        List<String> problems = new ArrayList<>(core.health().problems());
+        // Anyone can fail a handshake, so that alone does not make the cluster unhealthy.
+        if (!problems.isEmpty()) {
+            Optional.ofNullable(member)
+                    .flatMap(ClusterMember::tlsFailure)
+                    .ifPresent(problems::addFirst);
+        }
+        return problems;
     }
 
     @Override

@@ -170,8 +170,12 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
         RaftSettings.Bounds bounds = usual.bounds();
         RaftSettings.Retention retention = usual.retention();
         MemoryBudget memory = config.memory();
-        int divisor =
-                Math.min(LOG_DIVISOR_MAX, Math.ceilDiv(config.shardsPerNode(), FULL_SIZE_LOGS));
+        // A zone's only node holds every shard, and the other nodes' zones are not known yet.
+        int replicasMax =
+                config.find(ClusterKeys.ZONE).isPresent()
+                        ? config.get(ClusterKeys.SHARDS)
+                        : config.shardsPerNode();
+        int divisor = Math.min(LOG_DIVISOR_MAX, Math.ceilDiv(replicasMax, FULL_SIZE_LOGS));
         return new RaftSettings(
                 sync,
                 usual.timing().scaled(failureTimeout(config)),

@@ -60,6 +60,15 @@ final class ClusterSetupTest {
                 0, packetWarnings(setup("mqtt.maxPacketSize=65MiB", "cluster.failureTimeout=6s")));
     }
 
+    @Test
+    void theOnlyNodeOfAZoneHasSpaceForTheLogsOfAllShards() throws Exception {
+        RaftSettings raft =
+                ClusterSetup.raft(
+                        setup("cluster.size=9", "cluster.shards=128", "cluster.zone=c").config(),
+                        new SyncPolicy.Always());
+        assertEquals(1L << 30, 128 * raft.retention().bytesMax());
+    }
+
     private static long packetWarnings(ClusterSetup setup) {
         return setup.config().warnings().stream()
                 .filter(each -> each.startsWith("mqtt.maxPacketSize exceeds"))
@@ -159,7 +168,8 @@ final class ClusterSetupTest {
                         loop,
                         InstantSource.system(),
                         Optional.empty(),
-                        new CompletableFuture<>());
+                        new CompletableFuture<>(),
+                        _ -> false);
         try {
             LookupPages pages =
                     new LookupPages(member.lookupMap("pages", () -> {}), () -> true, () -> false);

@@ -154,6 +154,14 @@ public final class GrpcLinks implements AutoCloseable {
         return calls;
     }
 
+    /**
+     * Whether a node of a release below feature level 3 answers there, with a trusted certificate
+     * if TLS is required. Blocks; never on the loop.
+     */
+    public boolean findsOlderRelease(InetSocketAddress peer) {
+        return calls.isUnimplementedAt(peer);
+    }
+
     /** The links' certificates, which follow each reload; empty without TLS. */
     public Optional<PeerTls> tls() {
         return credentials.peerTls();

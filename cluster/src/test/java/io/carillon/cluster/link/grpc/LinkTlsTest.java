@@ -2,6 +2,7 @@ package io.carillon.cluster.link.grpc;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -148,6 +149,16 @@ class LinkTlsTest {
                 GrpcNode c = node("c", files("c", authority))) {
             link(a, b);
             link(a, c);
+        }
+    }
+
+    @Test
+    void aCurrentOrUnauthenticatedNodeIsNotTakenForAnOlderRelease() throws Exception {
+        try (GrpcNode a = node("a", files("a", authority));
+                GrpcNode current = node("b", files("b", authority));
+                GrpcNode plain = GrpcNode.start("c")) {
+            assertFalse(a.grpc.findsOlderRelease(current.grpc.address()));
+            assertFalse(a.grpc.findsOlderRelease(plain.grpc.address()));
         }
     }
 

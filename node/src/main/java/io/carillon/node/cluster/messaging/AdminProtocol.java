@@ -49,7 +49,7 @@ public final class AdminProtocol implements OtherNodes {
                 ? sender.ask(to, PeerMessageType.ADMIN, question, millis)
                 : CompletableFuture.failedFuture(
                         new IllegalStateException(
-                                "no connection; check that its process is running"));
+                                "no connection; check that its process is running, and its /health/cluster"));
     }
 
     @Override
