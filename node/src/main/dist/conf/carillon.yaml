@@ -88,9 +88,13 @@ listeners:
       #trustUserName: false
       # Ignore the ?SDK=... that the AWS IoT Device SDKs append to the user name
       #ignoreSdkSuffix: false
+      # Use neither auth.passwords.file nor stored passwords on this listener
+      #ignorePasswords: false
     #acl:
       # Overrides acl.file for this listener
       #file: acl.yaml
+      # Apply stored allow rules in addition to this listener's own acl.file; stored deny rules always apply
+      #storedAllowRules: false
 
 # Authentication.
 auth:

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * releases store and no rule matches.
  */
 public final class Principals {
-    private static final String FACT = "\0";
+    private static final String FACT = Grant.RESERVED_PREFIX;
     private static final String PASSWORD = FACT + "p";
 
     /**
@@ -84,7 +84,7 @@ public final class Principals {
 
     private static Set<String> facts(Access access, Identity client) {
         Set<String> facts = new HashSet<>(client.grant().groups());
-        facts.removeIf(group -> group.startsWith(FACT));
+
         if (facts.addAll(client.account().groups())) {
             facts.add(STORED_GROUPS);
             client.grant().groups().forEach(group -> facts.add(CLAIMED_GROUP + group));

@@ -28,7 +28,7 @@ public interface AccountCheck {
         return attach(identity);
     }
 
-    /** Whether the store or the global password file has a password for the user. */
+    /** Whether the store or a password file has a password for the user. */
     default boolean hasPassword(Identity identity) {
         return false;
     }

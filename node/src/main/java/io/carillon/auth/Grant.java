@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,19 @@ public record Grant(
         @Nullable List<TopicFilter> publish,
         @Nullable List<TopicFilter> subscribe,
         @Nullable Instant expiry) {
+    /**
+     * Begins the pseudo-groups in which the broker records a login. No credential can claim one.
+     */
+    public static final String RESERVED_PREFIX = "\0";
+
     /** Nothing but who it is. */
     public static final Grant NONE = new Grant(Set.of(), null, null, null);
 
     public Grant {
-        groups = Set.copyOf(groups);
+        groups =
+                groups.stream()
+                        .filter(group -> !group.startsWith(RESERVED_PREFIX))
+                        .collect(Collectors.toUnmodifiableSet());
         publish = publish == null ? null : List.copyOf(publish);
         subscribe = subscribe == null ? null : List.copyOf(subscribe);
     }

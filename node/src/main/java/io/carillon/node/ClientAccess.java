@@ -125,7 +125,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                 new ListenerLogins(byListener, methods(ListenerAccess.INHERITED));
         rules = openRules();
         stored.policy().findGroupsWith(rules::groups);
-        stored.findFileUsersWith(passwords.global()::isInFile);
+        stored.findFileUsersWith(passwords.global()::isInFile, passwords.listenerFiles());
         for (AclFile file : rules.files()) {
             parts.add(
                     "ACL watcher",
@@ -193,7 +193,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         }
         Optional<CredentialCheck> opaque =
                 tokens.isPresent() ? tokens.get().opaque() : Optional.empty();
-        if (withPasswords) {
+        if (withPasswords && listener.checksPasswords()) {
             boolean trustsUnknownNames =
                     listener.trustUserName()
                             && listener.applyTo(config.auth()).passwords().isEmpty();

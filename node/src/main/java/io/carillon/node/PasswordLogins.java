@@ -20,6 +20,7 @@ import io.carillon.node.deployment.StartException;
 import io.carillon.watch.FileWatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,13 @@ final class PasswordLogins {
         return globalFile;
     }
 
+    /** The files that only listeners use. */
+    List<PasswordFile> listenerFiles() {
+        List<PasswordFile> own = new ArrayList<>(files.values());
+        globalFile.ifPresent(edits -> own.remove(edits.file()));
+        return List.copyOf(own);
+    }
+
     GlobalPasswords global() {
         return global;
     }
@@ -110,6 +118,9 @@ final class PasswordLogins {
     }
 
     List<EnhancedAuthenticator> scram(ListenerAccess listener) {
+        if (!listener.checksPasswords()) {
+            return List.of();
+        }
         return List.of(
                 new ScramAuthenticator("SHA-256", source(listener), failures, counts),
                 new ScramAuthenticator("SHA-512", source(listener), failures, counts));

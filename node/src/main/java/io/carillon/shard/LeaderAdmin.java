@@ -8,6 +8,7 @@ import io.carillon.record.QueueGap;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
+import io.carillon.retain.RetainedMessages;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.session.WithheldMessages;
@@ -90,6 +91,15 @@ public final class LeaderAdmin {
 
     public WorkQueues workQueues() {
         return workQueues;
+    }
+
+    /** A page of the unexpired retained messages, including those of {@code $} topics. */
+    public RetainedMessages.Page retainedAfter(@Nullable Topic after, int rowsMax) {
+        RetainedMessages.Page page = shard.ownRetained().readAll(after, rowsMax, PAGE_BYTES);
+        long now = shard.clock().earliestMillis();
+        return new RetainedMessages.Page(
+                page.rows().stream().filter(row -> !row.message().expired(now)).toList(),
+                page.last());
     }
 
     public UserData dataOf(String user, boolean dryRun) {

@@ -199,6 +199,6 @@ final class CsvUsers {
         return UserList.invalid(
                 "line "
                         + line
-                        + ": expected a header with a name column, such as name,password,groups; or a JSON object");
+                        + ": expected a header with a name column, such as name,password,groups; or JSON with no comment or Markdown fence before it");
     }
 }

@@ -146,6 +146,9 @@ final class JsonUsers {
         if (!UTF_8.newEncoder().canEncode(text)) {
             throw UserList.invalid(field + " is not valid Unicode");
         }
-        return text;
+        // As a name or password it is reported instead.
+        return field != UserField.NAME && field != UserField.PASSWORD && Placeholders.isNull(text)
+                ? ""
+                : text;
     }
 }

@@ -7,6 +7,7 @@ import io.carillon.text.TextFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,6 +38,10 @@ public final class UserList {
                     } else if (earlier != null) {
                         report.fail(user.getLine(), "duplicate of the user in line " + earlier);
                     } else {
+                        if (!Normalizer.isNormalized(user.getName(), Normalizer.Form.NFC)) {
+                            report.warn(
+                                    "some names have decomposed accents (NFD) and match only clients that send the same bytes; if unintended, convert the file to NFC");
+                        }
                         users.accept(user);
                     }
                 };

@@ -132,6 +132,31 @@ final class UserListTest {
     }
 
     @Test
+    void aRoundedSaltOrTheHashOfNoPasswordMakesNoUser() throws Refused {
+        String md5OfAbc = "900150983cd24fb0d6963f7d28e17f72";
+        assertEquals(
+                List.of(),
+                read(
+                        "user_id,password_hash,salt\na,HASH,abc\nb,HASH,1.23E+11"
+                                .replace("HASH", md5OfAbc)
+                                .getBytes(UTF_8)));
+        assertLinesMatch(List.of("2 .*empty password.*", "3 .*rounded.*"), errors());
+    }
+
+    @Test
+    void nullAsTextIsNoGroupInJsonEither() throws Refused {
+        assertEquals(
+                List.of("a//[]/false"),
+                read("[{'name':'a','groups':'NULL'}]".replace('\'', '"').getBytes(UTF_8)));
+    }
+
+    @Test
+    void aDecomposedNameIsKeptWithAWarning() throws Refused {
+        assertEquals(List.of("u\u0308//[]/false"), read("name\nu\u0308".getBytes(UTF_8)));
+        assertLinesMatch(List.of(".*NFD.*"), report.build().getWarningsList());
+    }
+
+    @Test
     void aBadElementOfAnArrayDoesNotAffectOthers() throws Refused {
         assertEquals(
                 List.of("c/1.50/[]/false"),

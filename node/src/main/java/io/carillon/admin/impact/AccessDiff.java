@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicSets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -88,6 +89,25 @@ public final class AccessDiff {
                     .findFirst()
                     .ifPresent(found::add);
             receiving(client, filter).findFirst().ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** The same on each of these listeners, if ACLs differ between listeners. */
+    List<Difference> permissions(Identity user, Collection<String> listeners) {
+        if (rulesBefore.listeners().isEmpty()) {
+            return permissions(user);
+        }
+        List<Difference> found = new ArrayList<>();
+        for (String listener : listeners) {
+            for (Difference each : permissions(user.withListener(listener))) {
+                found.add(
+                        new Difference(
+                                each.gained(),
+                                each.action(),
+                                each.topic(),
+                                "on listener " + listener + ": " + each.by()));
+            }
         }
         return found;
     }

@@ -9,25 +9,22 @@ import io.carillon.api.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.SessionRow;
+import io.carillon.retain.RetainedMessages;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.LeaderAdmin;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.PublishRights;
-import io.carillon.shard.api.RetainedPage;
-import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.outbox.DelayedId;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.grpc.Deadline;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +40,8 @@ public record ShardScan(AccessDiff diff, ImpactReport report, Deadline end, Shar
             try {
                 boolean whole = sessions(shard);
                 delayed(shard);
-                if (retained(shard) && whole && !end.isExpired() && !diff.isTruncated()) {
+                retained(shard);
+                if (whole && !end.isExpired() && !diff.isTruncated()) {
                     complete++;
                 }
             } catch (Refused _) {
@@ -146,20 +144,16 @@ public record ShardScan(AccessDiff diff, ImpactReport report, Deadline end, Shar
         }
     }
 
-    private boolean retained(int shard) throws Refused {
-        RetainedQuery query = new RetainedQuery(TopicFilter.of("#"), List.of(shard), null);
-        while (query != null && !end.isExpired()) {
-            CompletableFuture<@Nullable RetainedPage> read = new CompletableFuture<>();
-            shards.readLed(query, read::complete);
-            RetainedPage page = Await.answer(read);
-            if (page == null) {
-                return false;
-            }
+    private void retained(int shard) throws Refused {
+        Topic last = null;
+        do {
+            Topic after = last;
+            RetainedMessages.Page page =
+                    Await.answer(shards.admin(shard, leader -> leader.retainedAfter(after, SLICE)));
             for (RetainedRow row : page.rows()) {
                 check(Kind.RETAINED, row.author(), row.message().topic(), row.qos(), true);
             }
-            query = page.next();
-        }
-        return true;
+            last = page.last();
+        } while (last != null && !end.isExpired());
     }
 }

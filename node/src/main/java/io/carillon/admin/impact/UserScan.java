@@ -13,6 +13,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.record.Principal;
 import io.grpc.Deadline;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record UserScan(AccessDiff diff, ImpactReport report, Deadline end, StoredAccess stored) {
     /** Returns false if it ran out of time. */
-    public boolean run(Supplier<List<String>> fileUsers, boolean acceptsAnonymous) throws Refused {
+    public boolean run(Supplier<List<String>> fileUsers, List<String> anonymousListeners)
+            throws Refused {
         if (!diff.change.isGlobal()) {
             for (String name : diff.change.users()) {
                 if (end.isExpired()) {
@@ -34,8 +36,8 @@ public record UserScan(AccessDiff diff, ImpactReport report, Deadline end, Store
             }
             return !diff.isTruncated();
         }
-        if (acceptsAnonymous) {
-            check(Principals.identity("*", Principal.ANONYMOUS));
+        if (!anonymousListeners.isEmpty()) {
+            check(Principals.identity("*", Principal.ANONYMOUS), anonymousListeners);
         }
         Set<String> withoutRow = new LinkedHashSet<>(fileUsers.get());
         withoutRow.addAll(diff.change.users());
@@ -67,13 +69,17 @@ public record UserScan(AccessDiff diff, ImpactReport report, Deadline end, Store
     }
 
     private void check(Identity user) {
+        check(user, diff.before.access().listeners());
+    }
+
+    private void check(Identity user, Collection<String> listeners) {
         Identity next = diff.change.apply(user);
         // A user without a password has a certificate or token, which outlives its row.
         boolean hasPassword = stored.hasPassword(user) || diff.change.hasPassword(next);
         String before = whyLockedOut(diff.before.access(), user, hasPassword);
         String after = whyLockedOut(diff.after.access(), next, hasPassword);
         if (before == null && after == null) {
-            report.add(Kind.USER, user, 0, diff.permissions(user));
+            report.add(Kind.USER, user, 0, diff.permissions(user, listeners));
         } else if (before == null || after == null) {
             report.add(
                     Kind.USER,

@@ -21,6 +21,7 @@ import io.carillon.auth.stored.ProposedChange;
 import io.carillon.auth.stored.StoredAccess;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.listener.ListenerConfig;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.shard.Shards;
 import io.grpc.BindableService;
@@ -62,6 +63,7 @@ public record AccessAdmin(
                                 history.store(),
                                 passwordFile,
                                 new NodeFiles(nodes),
+                                stored::listenerFileOf,
                                 new NewNames(
                                         stored.store(),
                                         nodes,
@@ -105,7 +107,7 @@ public record AccessAdmin(
                             end.timeRemaining(TimeUnit.MILLISECONDS) / 2, TimeUnit.MILLISECONDS);
             complete &=
                     new UserScan(diff, report, half, stored)
-                            .run(this::fileUsers, acceptsAnonymous());
+                            .run(this::fileUsers, anonymousListeners());
         }
         if (!complete) {
             report.incomplete(nodes.self());
@@ -115,17 +117,21 @@ public record AccessAdmin(
     }
 
     private List<String> fileUsers() {
-        return passwordFile.stream()
-                .flatMap(edits -> edits.file().users().all().stream())
+        return Stream.concat(
+                        passwordFile.stream().map(PasswordFileEdits::file),
+                        stored.listenerFiles().stream())
+                .flatMap(file -> file.users().all().stream())
                 .map(user -> user.name())
                 .toList();
     }
 
-    private boolean acceptsAnonymous() {
+    private List<String> anonymousListeners() {
         return config.listeners().values().stream()
-                .anyMatch(
+                .filter(
                         listener ->
                                 listener.access().applyTo(config.auth()).allowAnonymous()
-                                        != AnonymousPolicy.FALSE);
+                                        != AnonymousPolicy.FALSE)
+                .map(ListenerConfig::name)
+                .toList();
     }
 }

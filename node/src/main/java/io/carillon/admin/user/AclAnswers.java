@@ -21,6 +21,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -83,14 +84,31 @@ public record AclAnswers(
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }
-        if (denied != null) {
-            decision = new AccessDecision(false, denied);
+        String by = decision.by().isEmpty() ? noRules : decision.by();
+        if (denied == null && asked.getListener().isEmpty()) {
+            by += exceptions(asked, identity, decision.allowed());
         }
         return AclRuling.newBuilder()
                 .setNode(node)
-                .setAllowed(decision.allowed())
-                .setBy(decision.by().isEmpty() ? noRules : decision.by())
+                .setAllowed(denied == null && decision.allowed())
+                .setBy(denied == null ? by : denied)
                 .build();
+    }
+
+    /** Names the listeners whose own ACL gives the opposite answer. */
+    private String exceptions(CheckAclRequest asked, Identity identity, boolean allowed)
+            throws Refused {
+        List<String> others = new ArrayList<>();
+        for (String listener : access.listeners()) {
+            if (decision(asked, identity.withListener(listener), QoS.of(asked.getQos())).allowed()
+                    != allowed) {
+                others.add(listener);
+            }
+        }
+        return others.isEmpty()
+                ? ""
+                : "; but %s on listener %s"
+                        .formatted(allowed ? "denied" : "allowed", String.join(", ", others));
     }
 
     /** Connect rules often name a client ID, so they count only if one is given. */

@@ -25,7 +25,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
     Acl get(GetAclRequest request) throws Refused {
         checkScope(request.getUser(), request.getGroup());
         if (!request.getUser().isEmpty()) {
-            UserSnapshot user = users.users().read(request.getUser()).require();
+            UserSnapshot user = users.users().requireKnown(users.users().read(request.getUser()));
             return describe(user.row().rules(), user.revision()).setUser(user.name()).build();
         }
         boolean global = request.getGroup().isEmpty();
@@ -51,9 +51,10 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
 
     AccessChange put(PutAclRequest request) throws Refused {
         checkScope(request.getUser(), request.getGroup());
-        boolean ineffective =
+        List<String> open =
                 request.getRulesList().stream().anyMatch(rule -> !rule.getAllow().isEmpty())
-                        && settings().getDefaultAllowListenersCount() > 0;
+                        ? settings().getDefaultAllowListenersList()
+                        : List.of();
         AccessChange.Builder done =
                 request.getUser().isEmpty() ? putShared(request) : putForUser(request);
         if (request.getRulesList().stream().anyMatch(rule -> !rule.getAllow().isEmpty())) {
@@ -70,9 +71,12 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                             + request.getGroup()
                             + " is new; if you meant an existing one, check the spelling");
         }
-        if (ineffective) {
+        if (!open.isEmpty()) {
             done.addWarnings(
-                    "everything that no rule denies is allowed; to enforce allow rules, run: carillonctl access set --default deny");
+                    (open.size() < config.listeners().size()
+                                    ? "on listener " + String.join(", ", open) + ", "
+                                    : "")
+                            + "everything that no rule denies is allowed; to enforce allow rules, run: carillonctl access set --default deny");
         }
         return done.build();
     }

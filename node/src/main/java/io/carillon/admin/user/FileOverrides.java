@@ -31,11 +31,15 @@ record FileOverrides(CarillonConfig config, List<AclFile> files) {
         for (ListenerConfig listener : config.listeners().values()) {
             listener.access()
                     .aclFile()
+                    .filter(_ -> !listener.access().storedAllowRules())
                     .ifPresent(
                             path ->
                                     warnings.add(
-                                            "stored allow rules do not apply on listener %s; to allow topics there, edit %s"
-                                                    .formatted(listener.name(), path)));
+                                            "stored allow rules do not apply on listener %s; to allow topics there, edit %s or set listeners.%s.acl.storedAllowRules"
+                                                    .formatted(
+                                                            listener.name(),
+                                                            path,
+                                                            listener.name())));
         }
         return warnings;
     }

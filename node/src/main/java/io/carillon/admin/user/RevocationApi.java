@@ -150,7 +150,7 @@ final class RevocationApi extends RevocationServiceImplBase {
         if (request.getDeleteRetained()) {
             done.setDeletedRetained(purge.run(name, Part.RETAINED, dryRun));
         }
-        if (!users.read(name).exists()) {
+        if (!users.read(name).exists() && users.listenerFileOf().apply(name).isEmpty()) {
             done.addWarnings(
                     name
                             + " is neither stored nor in auth.passwords.file; unless it authenticates in another way, check the spelling");

@@ -21,11 +21,15 @@ record RuleWarnings(CarillonConfig config) {
     /** For a user's rules and password. */
     List<String> of(PutUserRequest user) {
         List<String> warnings = new ArrayList<>(of(user.getRulesList(), false));
-        if (Placeholders.isPlaceholder(user.getPassword())) {
-            warnings.add(
-                    "the password looks like a placeholder and is easy to guess; set a real one");
-        }
+        warnings.addAll(ofPassword(user.getPassword()));
         return warnings;
+    }
+
+    static List<String> ofPassword(String password) {
+        return Placeholders.isPlaceholder(password) || (password.isBlank() && !password.isEmpty())
+                ? List.of(
+                        "the password looks like a placeholder and is easy to guess; set a real one")
+                : List.of();
     }
 
     List<String> of(List<AclRule> rules, boolean global) {

@@ -29,6 +29,7 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.MetadataWrite;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The gRPC service for users. */
 final class UserApi extends UserServiceImplBase {
@@ -54,7 +55,9 @@ final class UserApi extends UserServiceImplBase {
 
     @Override
     public void getUser(GetUserRequest request, StreamObserver<User> caller) {
-        Reply.one(caller, () -> users.describe(users.read(request.getName()).require()).build());
+        Reply.one(
+                caller,
+                () -> users.describe(users.requireKnown(users.read(request.getName()))).build());
     }
 
     @Override
@@ -79,6 +82,7 @@ final class UserApi extends UserServiceImplBase {
                 caller,
                 () ->
                         changes.rotate(request).toBuilder()
+                                .addAllWarnings(RuleWarnings.ofPassword(request.getPassword()))
                                 .addAllWarnings(afterReset(request.getName()))
                                 .build());
     }
@@ -93,7 +97,15 @@ final class UserApi extends UserServiceImplBase {
     public void addUser(AddUserRequest request, StreamObserver<ChangeUserResponse> caller) {
         Reply.one(
                 caller,
-                () -> isFileOnly() ? users.files().add(request) : committed(changes.add(request)));
+                () ->
+                        isFileOnly()
+                                ? users.files().add(request)
+                                : committed(
+                                        changes.add(request)
+                                                .addAllWarnings(
+                                                        RuleWarnings.ofPassword(
+                                                                request.getPassword()
+                                                                        .toStringUtf8()))));
     }
 
     @Override
@@ -104,6 +116,9 @@ final class UserApi extends UserServiceImplBase {
                         isFileOnly()
                                 ? users.files().setPassword(request)
                                 : committed(changes.setPassword(request)).toBuilder()
+                                        .addAllWarnings(
+                                                RuleWarnings.ofPassword(
+                                                        request.getPassword().toStringUtf8()))
                                         .addAllWarnings(afterReset(request.getName()))
                                         .build());
     }
@@ -119,7 +134,11 @@ final class UserApi extends UserServiceImplBase {
                 () ->
                         isFileOnly()
                                 ? users.files().remove(request)
-                                : committed(changes.remove(request.getName())));
+                                : committed(changes.remove(request.getName())).toBuilder()
+                                        .addAllWarnings(
+                                                users.unmanagedPassword(request.getName()).stream()
+                                                        .toList())
+                                        .build());
     }
 
     @Override
@@ -130,6 +149,7 @@ final class UserApi extends UserServiceImplBase {
 
     private ChangeUserResponse previewRemoval(String name) throws Refused {
         users.requireAvailable();
+        users.requireManaged(name);
         users.read(name).require();
         return ChangeUserResponse.newBuilder()
                 .setImpact(
@@ -142,13 +162,14 @@ final class UserApi extends UserServiceImplBase {
     }
 
     private List<String> afterReset(String name) {
-        return new UserTokens(users.store())
-                .knownTo(name).stream()
-                        .map(
-                                token ->
-                                        "the API token %s of user %s does not depend on the password; if it has leaked too, run carillonctl token revoke"
-                                                .formatted(token.getName(), name))
-                        .toList();
+        Stream<String> tokens =
+                new UserTokens(users.store())
+                        .knownTo(name).stream()
+                                .map(
+                                        token ->
+                                                "the API token %s of user %s does not depend on the password; if it has leaked too, run carillonctl token revoke"
+                                                        .formatted(token.getName(), name));
+        return Stream.concat(users.unmanagedPassword(name).stream(), tokens).toList();
     }
 
     private ChangeUserResponse committed(List<String> lagging) {

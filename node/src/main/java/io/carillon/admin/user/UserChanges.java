@@ -111,7 +111,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                         request.getName(),
                         request.getDryRun(),
                         before -> {
-                            StoredUser row = before.require().row();
+                            StoredUser row = users.requireKnown(before).row();
                             List<String> groups = new ArrayList<>(row.groups());
                             groups.removeAll(request.getRemoveGroupsList());
                             groups.addAll(request.getAddGroupsList());
@@ -144,7 +144,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                                     request.getNoOverwrite(),
                                     !old.isEmpty() && !old.equals(rules),
                                     "the ACL");
-                            return before.require().with(before.row().withRules(rules));
+                            return users.requireKnown(before).with(before.row().withRules(rules));
                         })
                 .build();
     }
@@ -171,6 +171,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
 
     private PutUserResponse.Builder rotate(
             String name, NewPassword password, boolean scram, long overlapMillis) throws Refused {
+        users.requireManaged(name);
         return change(
                 name,
                 false,
@@ -233,6 +234,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
     List<String> setPassword(SetPasswordRequest request) throws Refused {
         users.requireAvailable();
         String name = request.getName();
+        users.requireManaged(name);
         UserSnapshot user = users.read(name);
         boolean inOtherFile = !user.exists() && users.file().isPresent();
         boolean scram = (inOtherFile && users.files().hasScram(name)) || request.getScram();
@@ -252,6 +254,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
     /** Returns the lagging nodes. */
     List<String> remove(String name) throws Refused {
         users.requireAvailable();
+        users.requireManaged(name);
         boolean stored = users.row(name).isPresent();
         boolean inFile =
                 !users.fileHashes(name).isEmpty()
@@ -302,11 +305,17 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                         .setUser(users.describe(after))
                         .setCreated(!before.exists())
                         .setChanged(!before.exists() || !after.equals(before));
-        if (done.getCreated()) {
-            done.addAllWarnings(users.newNames().before(List.of(name), dryRun));
+        List<String> inherited =
+                done.getCreated() ? users.newNames().before(List.of(name), dryRun) : List.of();
+
+        boolean newPassword = !after.hashes().equals(before.hashes());
+        // The first row of a listener's user takes nothing over.
+        if (done.getCreated() && (newPassword || users.listenerFileOf().apply(name).isEmpty())) {
+            done.addAllWarnings(inherited);
         } else if (done.getUser().hasRevocation()) {
             done.addWarnings(RevocationApi.stillRevoked(name));
         }
+
         if (done.getChanged() && dryRun) {
             done.setImpact(dryRuns.impactOf(after.write()));
         } else if (done.getChanged()) {

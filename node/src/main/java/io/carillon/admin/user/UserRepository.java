@@ -18,10 +18,12 @@ import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads and commits users, in the metadata store and the replicated password file. */
@@ -29,6 +31,7 @@ record UserRepository(
         MetadataStore store,
         Optional<PasswordFileEdits> file,
         NodeFiles files,
+        Function<String, Optional<Path>> listenerFileOf,
         NewNames newNames,
         InstantSource clock) {
     private static final int EDITS_PRUNED = 1_000;
@@ -43,6 +46,29 @@ record UserRepository(
 
     UserSnapshot read(String name) throws Refused {
         return snapshot(name, row(name));
+    }
+
+    /** A user of a listener's password file can have rules, groups and a state too. */
+    UserSnapshot requireKnown(UserSnapshot user) throws Refused {
+        return listenerFileOf.apply(user.name()).isPresent() ? user : user.require();
+    }
+
+    /** Names a password that a reset or removal does not reach. */
+    Optional<String> unmanagedPassword(String name) {
+        return listenerFileOf
+                .apply(name)
+                .map(
+                        path ->
+                                "user %s has a password in a listener's own file, which stays valid; edit %s, or run carillonctl user revoke"
+                                        .formatted(name, path));
+    }
+
+    /** Fails for a user that only a listener's password file has. */
+    void requireManaged(String name) throws Refused {
+        Optional<String> hint = unmanagedPassword(name);
+        if (hint.isPresent() && !read(name).exists()) {
+            throw new Refused(Code.NOT_FOUND, hint.get());
+        }
     }
 
     Optional<MetadataRow> row(String name) throws Refused {

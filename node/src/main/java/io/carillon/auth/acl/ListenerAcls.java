@@ -47,7 +47,11 @@ public final class ListenerAcls implements Authorizer {
             Optional<Path> own = listener.access().aclFile();
             if (own.isPresent()) {
                 byListener.put(
-                        listener.name(), new LayeredAcl(byPath.get(own.get()), stored, false));
+                        listener.name(),
+                        new LayeredAcl(
+                                byPath.get(own.get()),
+                                stored,
+                                listener.access().storedAllowRules()));
             }
         }
     }

@@ -76,7 +76,9 @@ public final class ProposedChange implements AccountCheck {
 
     @Override
     public boolean hasPassword(Identity identity) {
-        return !removes(identity) && current.hasPassword(identity);
+        return removes(identity)
+                ? current.listenerFileOf(identity.userName()).isPresent()
+                : current.hasPassword(identity);
     }
 
     @Override

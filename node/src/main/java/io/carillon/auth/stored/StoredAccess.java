@@ -3,14 +3,17 @@ package io.carillon.auth.stored;
 import io.carillon.auth.Account;
 import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Identity;
+import io.carillon.auth.password.PasswordFile;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -31,6 +34,7 @@ public final class StoredAccess implements AccountCheck {
     private volatile Supplier<List<String>> notReady = List::of;
     private volatile boolean hasUsers;
     private volatile Predicate<String> inPasswordFile = _ -> false;
+    private volatile List<PasswordFile> listenerFiles = List.of();
 
     public StoredAccess(MetadataStore store, InstantSource clock) {
         this.store = store;
@@ -212,8 +216,24 @@ public final class StoredAccess implements AccountCheck {
         return policy.isRevoked(identity.userName());
     }
 
-    public void findFileUsersWith(Predicate<String> finder) {
+    public void findFileUsersWith(Predicate<String> finder, List<PasswordFile> ofListeners) {
         inPasswordFile = finder;
+        listenerFiles = ofListeners;
+    }
+
+    /** The listeners' own password files, which the admin API does not edit. */
+    public List<PasswordFile> listenerFiles() {
+        return listenerFiles;
+    }
+
+    /** The first of those files that has the user. */
+    public Optional<Path> listenerFileOf(@Nullable String name) {
+        for (PasswordFile file : listenerFiles) {
+            if (name != null && file.users().find(name).isPresent()) {
+                return Optional.of(file.path());
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
@@ -221,7 +241,8 @@ public final class StoredAccess implements AccountCheck {
         String name = identity.userName();
         return (identity.account() instanceof UserAccount account
                         && account.state().password() != null)
-                || (name != null && inPasswordFile.test(name));
+                || (name != null && inPasswordFile.test(name))
+                || listenerFileOf(name).isPresent();
     }
 
     /** Whether any stored rule or default could deny a topic. */

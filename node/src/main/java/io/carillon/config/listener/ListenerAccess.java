@@ -21,7 +21,9 @@ public record ListenerAccess(
         Optional<Boolean> userNameAsClientId,
         boolean trustUserName,
         boolean ignoreSdkSuffix,
-        Optional<Path> aclFile) {
+        boolean ignorePasswords,
+        Optional<Path> aclFile,
+        boolean storedAllowRules) {
     public static final ListenerAccess INHERITED =
             new ListenerAccess(
                     Optional.empty(),
@@ -30,7 +32,9 @@ public record ListenerAccess(
                     Optional.empty(),
                     false,
                     false,
-                    Optional.empty());
+                    false,
+                    Optional.empty(),
+                    false);
 
     public static final KeyGroup KEYS = new KeyGroup();
 
@@ -76,12 +80,26 @@ public record ListenerAccess(
                     "false",
                     "Ignore the ?SDK=... that the AWS IoT Device SDKs append to the user name");
 
+    static final Key<Boolean> IGNORE_PASSWORDS =
+            KEYS.optional(
+                    "listeners.*.auth.ignorePasswords",
+                    Types.BOOLEAN,
+                    "false",
+                    "Use neither auth.passwords.file nor stored passwords on this listener");
+
     static final Key<Path> ACL_FILE =
             KEYS.optional(
                     "listeners.*.acl.file",
                     Types.PATH,
                     "acl.yaml",
                     "Overrides acl.file for this listener");
+
+    static final Key<Boolean> STORED_ALLOW_RULES =
+            KEYS.optional(
+                    "listeners.*.acl.storedAllowRules",
+                    Types.BOOLEAN,
+                    "false",
+                    "Apply stored allow rules in addition to this listener's own acl.file; stored deny rules always apply");
 
     static ListenerAccess from(Values values, String name, Problems problems) {
         return new ListenerAccess(
@@ -91,7 +109,14 @@ public record ListenerAccess(
                 values.find(USER_NAME_AS_CLIENT_ID, USER_NAME_AS_CLIENT_ID.path(name)),
                 values.find(TRUST_USER_NAME, TRUST_USER_NAME.path(name)).orElse(false),
                 values.find(IGNORE_SDK_SUFFIX, IGNORE_SDK_SUFFIX.path(name)).orElse(false),
-                values.file(ACL_FILE, ACL_FILE.path(name), problems));
+                values.find(IGNORE_PASSWORDS, IGNORE_PASSWORDS.path(name)).orElse(false),
+                values.file(ACL_FILE, ACL_FILE.path(name), problems),
+                values.find(STORED_ALLOW_RULES, STORED_ALLOW_RULES.path(name)).orElse(false));
+    }
+
+    /** Its own password file always applies. */
+    public boolean checksPasswords() {
+        return !ignorePasswords || passwordFile.isPresent();
     }
 
     /** The effective authentication settings at this listener. */
@@ -104,7 +129,10 @@ public record ListenerAccess(
                 new CertificateConfig(
                         certificateUserName.orElse(global.certificate().userName()),
                         global.certificate().clientId()),
-                passwordFile.map(PasswordConfig::new).or(global::passwords),
+                passwordFile
+                        .map(PasswordConfig::new)
+                        .or(global::passwords)
+                        .filter(_ -> checksPasswords()),
                 global.jwt(),
                 global.webhook());
     }

@@ -28,6 +28,18 @@ final class MistakenInputTest extends AccessFixture {
     }
 
     @Test
+    void aResetToAPlaceholderGetsAWarning() throws Exception {
+        start();
+        device("ann");
+        for (String password : List.of("null", " ")) {
+            assertTrue(
+                    ok("POST users/ann/password", "{'password':'" + password + "'}")
+                            .toString()
+                            .contains("looks like a placeholder"));
+        }
+    }
+
+    @Test
     void emptyValuesDoNotWidenAccess() throws Exception {
         for (String line :
                 List.of(

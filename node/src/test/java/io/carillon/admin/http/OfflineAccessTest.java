@@ -12,6 +12,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.carillon.api.cli.importer.Probe;
+import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Authorization of what offline clients have left behind. */
@@ -181,6 +183,24 @@ final class OfflineAccessTest extends AccessFixture {
                 ok("PUT acl", "{'rules':[{'allow':'all','topics':['a']}]}")
                         .toString()
                         .contains("do not apply on listener tcp"));
+    }
+
+    @Test
+    void dryRunsIncludeRetainedMessagesOfDollarTopics() throws Exception {
+        start();
+        try (UserClient ann = connect("ann", device("ann"))) {
+            assertTrue(ann.publishes("$aws/shadow", true));
+        }
+        command(
+                "Retained messages that would be withheld: 1",
+                "access set --default deny --dry-run");
+    }
+
+    @Test
+    void credentialsCannotClaimTheFactsOfALogin() {
+        assertEquals(
+                Set.of("lab"),
+                Identity.absent("c", "ann", Set.of("lab", "\0gadmins", "\0lopen")).groups());
     }
 
     @Test

@@ -45,6 +45,32 @@ final class MosquittoImportTest {
     }
 
     @Test
+    void perListenerSettingsStayManageableUnlessNamesAreUnverified() throws Exception {
+        Files.writeString(source.resolve("acl"), "user ann\ntopic plant/#\n");
+        Files.writeString(source.resolve("open"), "topic news\n");
+        Files.writeString(source.resolve("passwd"), "");
+        String conf =
+                """
+        per_listener_settings true
+        listener 1883
+        password_file passwd
+        acl_file acl
+        listener 1884
+        allow_anonymous true
+        """;
+        CarillonConfig config = read(conf).config();
+        assertTrue(config.auth().passwords().isPresent());
+        assertTrue(config.listeners().get("mqtt-1883").access().storedAllowRules());
+        assertFalse(config.listeners().get("mqtt-1884").access().checksPasswords());
+
+        out = out.resolve("trusting");
+        config = read(conf + "acl_file open\n").config();
+        assertTrue(config.auth().passwords().isEmpty());
+        assertFalse(config.listeners().get("mqtt-1884").access().storedAllowRules());
+        assertTrue(config.listeners().get("mqtt-1884").access().checksPasswords());
+    }
+
+    @Test
     void theConfigurationIsOneThatANodeTakes() throws Exception {
         Files.writeString(
                 Files.createDirectory(source.resolve("conf.d")).resolve("up.conf"),

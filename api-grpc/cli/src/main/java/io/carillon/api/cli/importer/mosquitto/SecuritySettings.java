@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,14 +78,18 @@ final class SecuritySettings {
         return listeners.keySet().stream().anyMatch(name -> !chain(name, Kind.ACL).isEmpty());
     }
 
+    private boolean trustsNames(String name) {
+        Options listener = Objects.requireNonNull(listeners.get(name));
+        List<SecuritySource> all = sources.getOrDefault(name, List.of());
+        return !usesCertificateName(listener)
+                && all.stream().allMatch(source -> source.kind() == Kind.ACL)
+                && !anonymous(listener).equals(false)
+                && (!all.isEmpty() || usesNameAsId(listener));
+    }
+
     private void translateNames(String name, Options listener) {
         List<SecuritySource> all = sources.getOrDefault(name, List.of());
-        boolean unverified =
-                !usesCertificateName(listener)
-                        && all.stream().allMatch(source -> source.kind() == Kind.ACL);
-        if (unverified
-                && !anonymous(listener).equals(false)
-                && (!all.isEmpty() || usesNameAsId(listener))) {
+        if (trustsNames(name)) {
             plan.settings().put("listeners." + name + ".auth.trustUserName", true);
             plan.findings()
                     .changed(
@@ -169,12 +174,24 @@ final class SecuritySettings {
             String listenerKey,
             Kind kind,
             Function<List<SecuritySource>, GeneratedFile> generator) {
+        // Only the global password file is managed at run time, so listeners without one opt out.
+        // One that trusts names cannot: clients could then claim those of stored users.
+        boolean optOut =
+                kind == Kind.PASSWORDS && listeners.keySet().stream().noneMatch(this::trustsNames);
         boolean common =
-                listeners.keySet().stream().map(name -> chain(name, kind)).distinct().count() == 1;
+                listeners.keySet().stream()
+                                .map(name -> chain(name, kind))
+                                .filter(chain -> !optOut || !chain.isEmpty())
+                                .distinct()
+                                .count()
+                        == 1;
         Map<List<SecuritySource>, GeneratedFile> files = new HashMap<>();
         for (String name : listeners.keySet()) {
             List<SecuritySource> chain = chain(name, kind);
             if (chain.isEmpty()) {
+                if (common && optOut) {
+                    plan.settings().put("listeners." + name + ".auth.ignorePasswords", true);
+                }
                 continue;
             }
             String prefix = files.isEmpty() ? "" : name + "-";
@@ -189,7 +206,10 @@ final class SecuritySettings {
                         .changed(
                                 "listener",
                                 name,
-                                "has its own password file, which carillonctl user does not manage; use mosquitto_passwd");
+                                "has its own password file, whose passwords carillonctl user does not manage; use mosquitto_passwd");
+            }
+            if (!common && kind == Kind.ACL && !trustsNames(name)) {
+                plan.settings().put("listeners." + name + ".acl.storedAllowRules", true);
             }
         }
     }
