@@ -4,21 +4,29 @@
 import { call, may, seesPayloads } from '../api.js';
 import { ask } from '../parts/dialog.js';
 import { bytes, expiry, name } from '../parts/format.js';
+import { field, form } from '../parts/forms.js';
 import { missing, table } from '../parts/layout.js';
 import { Pager } from '../parts/pager.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
 
 const CANCEL = 'DelayedService/CancelDelayed';
+const PURGE = 'DelayedService/PurgeDelayed';
 
 /** @param {View} view */
 export function delayed(view) {
   const payloads = seesPayloads() ? new Payloads(() => view.draw()) : undefined;
+  /** @type {{ filter?: string, userName?: string }} */
+  let selection = {};
   const pager = new Pager(
     view,
-    (paging) => call('DelayedService/ListDelayed', { payloads: !!payloads, ...paging }),
+    (paging) => call('DelayedService/ListDelayed', { payloads: !!payloads, ...selection, ...paging }),
     (page) => page.messages,
   );
+  const search = form('Search', [field('Topic filter', 'filter'), field('User', 'user')], (get) => {
+    selection = { ...(get('filter') && { filter: get('filter') }), ...(get('user') && { userName: get('user') }) };
+    pager.turn();
+  });
   /** @type {Record<string, (pending: DelayedMessage) => unknown>} */
   const columns = {
     Due: (each) => expiry(each.due),
@@ -32,11 +40,22 @@ export function delayed(view) {
   view.show(
     () => html`<h1>Delayed messages</h1>
       <section>
+        ${search}
+        ${Object.keys(selection).length ? view.button('Delete matching', PURGE, () => purge(selection)) : ''}
         ${missing(pager.page)}
         ${table('Delayed messages', pager.page?.messages, columns, 'No pending messages.')}${pager.controls()}
       </section>`,
   );
   view.poll(3000, pager.reload);
+}
+
+/** @param {{ filter?: string, userName?: string }} selection */
+async function purge(selection) {
+  const { canceled } = await call(PURGE, { ...selection, dryRun: true });
+  return ask('Delete', `Delete all pending messages that match the search (${canceled})?`, [], async () => {
+    const done = await call(PURGE, selection);
+    return `Messages deleted: ${done.canceled}.`;
+  });
 }
 
 /** @param {DelayedMessage} pending */

@@ -166,6 +166,13 @@ test('a delayed message is listed and deleted', async () => {
   await press(rowOf(tab, 'later'), 'Delete');
   await confirm(tab, 'Delete');
   await sees(tab, 'No pending messages.');
+
+  await publisher.publishAsync('$delayed/3600/later/a', 'x', { qos: 1 });
+  await tab.getByLabel('Topic filter').fill('later/+');
+  await press(tab, 'Search');
+  await press(tab, 'Delete matching');
+  await confirm(tab, 'Delete');
+  await sees(tab, 'Messages deleted: 1.');
 });
 
 test('a work queue shows its backlog', async () => {

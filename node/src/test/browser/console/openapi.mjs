@@ -32,6 +32,8 @@ const REQUESTS = {
   ClientService_PurgeQueue: { clientId: 'api-2' },
   MessageService_ListReceivers: { topic: 'api/a' },
   MessageService_PurgeRetained: { filter: 'api/#' },
+  delete_delayed: { filter: 'api/none' },
+  DelayedService_PurgeDelayed: { filter: 'api/none' },
   MessageService_Publish: { topic: 'api/b' },
   MessageService_PublishBatch: { messages: [{ topic: 'api/b' }] },
   MessageService_Subscribe: { filter: 'api/#' },

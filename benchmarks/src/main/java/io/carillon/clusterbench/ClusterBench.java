@@ -3,6 +3,8 @@ package io.carillon.clusterbench;
 import io.carillon.compare.Project;
 import io.carillon.incident.Incidents;
 import io.carillon.nodes.Nodes;
+import io.carillon.workbench.WorkerLifecycle;
+import io.carillon.workbench.WorkerScaling;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +61,12 @@ final class ClusterBench {
         }
         if (parts.contains("delayed")) {
             DelayedHeap.measure(project, page, quick ? 100_000 : 1_000_000);
+        }
+        if (parts.contains("workers")) {
+            new WorkerLifecycle(project, page::note, quick ? 2_000 : 20_000, quick ? 4 : 20).run();
+        }
+        if (parts.contains("worker-scaling")) {
+            new WorkerScaling(project, page::note, quick ? 2 : 20).run();
         }
         Incidents incidents = new Incidents(project, page::note, quick);
         if (parts.contains("peak")) {

@@ -25,8 +25,8 @@ public final class ClusterBenchMain implements Callable<Integer> {
     private static final String USUAL =
             "form,cross,durable,moments,failover,drain,routes,work-queue,delayed";
 
-    /** The incidents take long, and the last needs root. */
-    private static final String PARTS = USUAL + ",peak,outage,forgotten";
+    /** The others take long, and the last needs root. */
+    private static final String PARTS = USUAL + ",workers,worker-scaling,peak,outage,forgotten";
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";

@@ -62,6 +62,7 @@ final class SessionFields {
     private static final int PAUSED = 71;
     private static final int WINDOW = 80;
     private static final int RENEW = 81;
+    private static final int SUBSCRIBE_IF_ABSENT = 82;
 
     private static final int RETAIN = 4;
 
@@ -106,7 +107,8 @@ final class SessionFields {
             case Attach attach -> attach.address() == null ? ATTACH : PRESENCE_ATTACH;
             case Reattach reattach -> reattach.address() == null ? REATTACH : PRESENCE_REATTACH;
             case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
-            case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
+            case Command(_, SubscribeCommand subscribe) ->
+                    subscribe.keepsExisting() ? SUBSCRIBE_IF_ABSENT : TO_SUBSCRIBE;
             case Command(_, Packets _), Command(_, NotSent _) -> TO_SESSION;
             case Command(_, Recheck _) -> RECHECK;
             case Command(_, SessionCommand.Window _) -> WINDOW;
@@ -145,7 +147,8 @@ final class SessionFields {
                             getReceiveMaximum(in),
                             kind == REATTACH ? null : in.getText());
             case DETACH, PRESENCE_DETACH -> new Command(connection, getDetach(kind, in));
-            case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
+            case TO_SUBSCRIBE, SUBSCRIBE_IF_ABSENT ->
+                    new Command(connection, getSubscribe(kind, in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
             case RECHECK -> new Command(connection, in.getFlag() ? Recheck.REWIND : Recheck.PAUSE);
             case WINDOW ->
@@ -274,7 +277,8 @@ final class SessionFields {
         }
     }
 
-    private static SubscribeCommand getSubscribe(FieldReader in) throws UnreadableMessage {
+    private static SubscribeCommand getSubscribe(int kind, FieldReader in)
+            throws UnreadableMessage {
         int packetId = PacketFields.getPacketId(in);
         int count = in.getCount();
         List<SubscribeCommand.Item> items = new ArrayList<>(count);
@@ -284,7 +288,7 @@ final class SessionFields {
                             ? new SubscribeCommand.Granted(getSubscription(in))
                             : new SubscribeCommand.Refused(PacketFields.getReason(in)));
         }
-        return new SubscribeCommand(packetId, items);
+        return new SubscribeCommand(packetId, items, kind == SUBSCRIBE_IF_ABSENT);
     }
 
     private static Subscription getSubscription(FieldReader in) {

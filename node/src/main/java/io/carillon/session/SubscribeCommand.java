@@ -8,8 +8,13 @@ import java.util.List;
  * A SUBSCRIBE whose filters were checked and authorized one by one.
  *
  * @param items one per filter, in the order of the packet
+ * @param keepsExisting whether a subscription that the session already has stays unchanged
  */
-public record SubscribeCommand(int packetId, List<Item> items) implements SessionCommand {
+public record SubscribeCommand(int packetId, List<Item> items, boolean keepsExisting)
+        implements SessionCommand {
+    public SubscribeCommand(int packetId, List<Item> items) {
+        this(packetId, items, false);
+    }
 
     /** The decision on one filter. */
     public sealed interface Item {}

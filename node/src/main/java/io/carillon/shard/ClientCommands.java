@@ -88,6 +88,12 @@ final class ClientCommands {
                 case SubscribeCommand.Refused refused -> reasons.add(refused.reason());
                 case SubscribeCommand.Granted granted -> {
                     Subscription subscription = granted.subscription();
+                    Subscription existing =
+                            session.subscriptions().get(subscription.filter().text());
+                    if (existing != null && command.keepsExisting()) {
+                        reasons.add(ReasonCode.granted(existing.options().maximumQos()));
+                        continue;
+                    }
                     ReasonCode refusal = check.refusal(client, session, subscription.filter());
                     if (refusal != null) {
                         reasons.add(refusal);

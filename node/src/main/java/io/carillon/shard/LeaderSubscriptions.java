@@ -2,6 +2,7 @@ package io.carillon.shard;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.record.Principal;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionBytes;
@@ -63,13 +64,33 @@ public final class LeaderSubscriptions {
         commands.subscribe(
                 client,
                 client.requireSubscriber().session(),
-                new SubscribeCommand(1, List.of(new SubscribeCommand.Granted(subscription))),
+                new SubscribeCommand(
+                        1,
+                        List.of(
+                                new SubscribeCommand.Granted(
+                                        withClientOptions(client, subscription)))),
                 suback -> {
                     boolean refused = suback.reasons().getFirst().isError();
                     shard.metrics().subscriptionsAdded.add(refused ? 0 : 1);
                     done.complete(refused ? Outcome.OVER_LIMIT : success);
                 });
         return done;
+    }
+
+    /** An operator sets only the QoS; the client relies on its identifier and other options. */
+    private static Subscription withClientOptions(Client client, Subscription added) {
+        Subscription own =
+                client.requireSubscriber().session().subscriptions().get(added.filter().text());
+        if (own == null) {
+            return added;
+        }
+        SubscriptionOptions options =
+                new SubscriptionOptions(
+                        added.options().maximumQos(),
+                        own.options().noLocal(),
+                        own.options().retainAsPublished(),
+                        added.options().retainHandling());
+        return new Subscription(added.filter(), options, own.identifier());
     }
 
     private @Nullable Outcome checkNew(

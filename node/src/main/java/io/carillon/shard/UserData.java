@@ -10,7 +10,6 @@ import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
-import io.carillon.shard.outbox.DelayedId;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.Client;
@@ -77,16 +76,9 @@ public record UserData(
     }
 
     public Removed cancelDelayed(String after) {
-        DelayedId last = DelayedId.parse(after);
-        List<DelayedMessages.Entry> page =
-                delayed.page(last == null ? DelayedId.FIRST : last.next());
-        long count = 0;
-        for (DelayedMessages.Entry entry : page) {
-            if (entry.row().owner().equals(user) && (dryRun || delayed.cancel(entry.id()))) {
-                count++;
-            }
-        }
-        return new Removed(count, page.isEmpty() ? "" : page.getLast().id().toString());
+        DelayedMessages.Canceled page =
+                delayed.cancelPage(after, row -> row.owner().equals(user), dryRun);
+        return new Removed(page.count(), page.next());
     }
 
     /** Reads and deletes in one step, so that another user's newer message is never hit. */

@@ -138,6 +138,7 @@ final class PeerCodecTest {
                 new SessionMessage.Command(
                         3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
                 new SessionMessage.Paused(1),
+                new SessionMessage.Command(3, new SubscribeCommand(1, List.of(), true)),
                 new SessionMessage.Close(1, ReasonCode.SESSION_TAKEN_OVER, "taken over"),
                 new PeerMessage.Publishing(
                         8,

@@ -138,6 +138,7 @@ public final class Permissions {
                 ClientServiceGrpc.getPurgeQueueMethod(),
                 MessageServiceGrpc.getPurgeRetainedMethod(),
                 DelayedServiceGrpc.getCancelDelayedMethod(),
+                DelayedServiceGrpc.getPurgeDelayedMethod(),
                 MessageServiceGrpc.getPublishMethod(),
                 MessageServiceGrpc.getPublishBatchMethod(),
                 SinkServiceGrpc.getTestSinkMethod(),

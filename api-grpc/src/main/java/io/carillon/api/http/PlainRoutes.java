@@ -35,6 +35,7 @@ final class PlainRoutes {
                     query(GET, "checkup", "DoctorService/GetCheckup"),
                     query(GET, "endpoints", "InspectionService/ListEndpoints"),
                     query(GET, "delayed", "DelayedService/ListDelayed"),
+                    query(DELETE, "delayed", "DelayedService/PurgeDelayed"),
                     query(DELETE, "delayed/{id}", "DelayedService/CancelDelayed"),
                     query(GET, "work-queues", "WorkQueueService/ListWorkQueues"),
                     query(GET, "work-queues/{name}", "ConnectorService/GetWorkQueue"),

@@ -3,13 +3,18 @@ package io.carillon.api.server;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.between.DelayedPage;
+import io.carillon.api.between.DelayedPagePurged;
 import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.PurgeDelayedPage;
 import io.carillon.api.v1.CancelDelayedRequest;
 import io.carillon.api.v1.CancelDelayedResponse;
 import io.carillon.api.v1.DelayedMessage;
 import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.ListDelayedRequest;
 import io.carillon.api.v1.ListDelayedResponse;
+import io.carillon.api.v1.PurgeDelayedRequest;
+import io.carillon.api.v1.PurgeDelayedResponse;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.Comparator;
 import java.util.List;
@@ -36,15 +41,76 @@ final class DelayedApi extends DelayedServiceGrpc.DelayedServiceImplBase {
                 new MergedPage<>(Comparator.comparing(DelayedMessage::getId));
         for (NodeAnswer answer : said.answers().values()) {
             DelayedPage part = answer.getDelayed();
+            if (!part.getFiltered()
+                    && !(request.getFilter().isEmpty() && request.getUserName().isEmpty())) {
+                throw new Refused(
+                        Code.FAILED_PRECONDITION,
+                        "a node of an earlier release cannot filter delayed messages; finish the upgrade, or list all");
+            }
             all.add(part.getMessagesList(), part.getMore(), part.getCoverage());
         }
         List<DelayedMessage> page = all.page(size, DelayedMessage::getSerializedSize);
         return ListDelayedResponse.newBuilder()
-                .addAllMessages(page)
+                .addAllMessages(page.stream().filter(DelayedMessage::hasMessage).toList())
                 .setNextPageToken(all.hasMore() ? page.getLast().getId() : "")
                 .addAllMissingNodes(said.refusals().keySet())
                 .addAllMissingShards(all.missingShards())
                 .build();
+    }
+
+    @Override
+    public void purgeDelayed(
+            PurgeDelayedRequest request, StreamObserver<PurgeDelayedResponse> caller) {
+        Reply.one(caller, () -> purge(request));
+    }
+
+    private PurgeDelayedResponse purge(PurgeDelayedRequest request) throws Refused {
+        requireSelection(request);
+        PurgeDelayedPage.Builder step = PurgeDelayedPage.newBuilder().setSelection(request);
+        long count = 0;
+        DelayedPagePurged page;
+        do {
+            page = purgePage(step.build(), request.getDryRun() ? 0 : count);
+            count += page.getCount();
+            step.setAfter(page.getNext());
+            if (page.getNext().isEmpty()) {
+                step.setShard(step.getShard() + 1);
+            }
+        } while (step.getShard() < page.getShards());
+        return PurgeDelayedResponse.newBuilder().setCanceled(count).build();
+    }
+
+    private DelayedPagePurged purgePage(PurgeDelayedPage step, long canceled) throws Refused {
+        if (Context.current().isCancelled()) {
+            throw new Refused(Code.CANCELLED, "the caller canceled the request");
+        }
+        Refused noLeader =
+                new Refused(
+                        Code.UNAVAILABLE,
+                        "shard "
+                                + step.getShard()
+                                + " has no leader; check carillonctl cluster status");
+        try {
+            return nodes.askLeader(step, noLeader).getDelayedPagePurged();
+        } catch (Refused e) {
+            throw canceled == 0
+                    ? e
+                    : new Refused(
+                            e.code(),
+                            "stopped after canceling %d messages (%s); repeat the request"
+                                    .formatted(canceled, e.getMessage()));
+        }
+    }
+
+    /** An unset shell variable must not widen the selection. */
+    private static void requireSelection(PurgeDelayedRequest request) throws Refused {
+        if (!(request.hasFilter() || request.hasUserName())
+                || (request.hasFilter() && request.getFilter().isEmpty())
+                || (request.hasUserName() && request.getUserName().isEmpty())) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT,
+                    "give a topic filter or a user, and no empty value; the filter # selects all messages");
+        }
     }
 
     @Override

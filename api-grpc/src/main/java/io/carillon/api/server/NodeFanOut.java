@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 /** Asks nodes, all at once. Blocks; on virtual threads. */
 public final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
+    private static final long LAST_ATTEMPT_MILLIS = 500;
     private static final Duration REPEAT_AFTER = Duration.ofMillis(50);
 
     /**
@@ -106,7 +107,25 @@ public final class NodeFanOut {
     /** The same with a request that changes between attempts; tests each response once. */
     Said askWhile(Supplier<? extends Message> request, Predicate<Said> tooEarly) {
         Deadline end = Deadline.after(timeoutMillis() / 2, TimeUnit.MILLISECONDS);
-        Said said = ask(request.get());
+        return repeat(() -> ask(request.get()), tooEarly, end);
+    }
+
+    /** The same until a deadline, which the last attempt exceeds by half a second at most. */
+    public Said askWhile(Message request, Predicate<Said> tooEarly, Deadline end) {
+        return repeat(
+                () ->
+                        ask(
+                                request,
+                                Math.clamp(
+                                        end.timeRemaining(TimeUnit.MILLISECONDS),
+                                        LAST_ATTEMPT_MILLIS,
+                                        TIMEOUT_MILLIS)),
+                tooEarly,
+                end);
+    }
+
+    private static Said repeat(Supplier<Said> attempt, Predicate<Said> tooEarly, Deadline end) {
+        Said said = attempt.get();
         while (tooEarly.test(said) && !end.isExpired() && !Context.current().isCancelled()) {
             try {
                 Thread.sleep(REPEAT_AFTER);
@@ -114,7 +133,7 @@ public final class NodeFanOut {
                 Thread.currentThread().interrupt();
                 break;
             }
-            said = ask(request.get());
+            said = attempt.get();
         }
         return said;
     }

@@ -40,15 +40,19 @@ public record ConnectorSteps(
         String name = step.getName();
         boolean isSink = step.getKind().equals(ConnectorKind.SINK.noun());
         Definitions<?> definitions = isSink ? connectors.sinks() : connectors.bridges();
+        // Read first, so that the reported revision is not newer than the applied one.
+        Definition<?> defined = definitions.all().get(name);
         if (step.getAction() != ConnectorStep.Action.INSPECT) {
             requireApplied(
                     isSink
                             ? sinks.applied(name, APPLY_MILLIS_MAX)
                             : bridges.applied(name).thenApply(_ -> true));
         }
-        Definition<?> defined = definitions.all().get(name);
+
         ConnectorQueues.Builder found =
-                ConnectorQueues.newBuilder().setReadOnly(defined != null && defined.isReadOnly());
+                ConnectorQueues.newBuilder()
+                        .setReadOnly(defined != null && defined.isReadOnly())
+                        .setRevision(defined == null ? 0 : defined.revision());
         List<String> led = isSink ? inspectSink(name, found) : inspectBridge(name, found);
         if (step.getAction() == ConnectorStep.Action.DELETE_QUEUES) {
             for (String clientId : led) {

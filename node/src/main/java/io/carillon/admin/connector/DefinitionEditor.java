@@ -117,7 +117,9 @@ final class DefinitionEditor<C> {
                     change.getWarnings(0) + "; let it drain, or update it without --keep-backlog");
         }
         long revision = revision(row);
-        if (!request.getDryRun() && !changed.isEmpty()) {
+        boolean commits = !request.getDryRun() && !changed.isEmpty();
+        List<String> lagging = List.of();
+        if (commits) {
             MetadataStore.Commit commit =
                     MetadataCalls.await(
                             store.commit(
@@ -127,7 +129,13 @@ final class DefinitionEditor<C> {
                                                     Definition.encode(next.settings()))
                                             .ifRevision(revision)));
             revision = commit.revision();
-            change.addAllPendingNodes(rollout.await(commit.laggingNodes()));
+            lagging = commit.laggingNodes();
+        }
+        if (request.getWait() && !request.getDryRun()) {
+            int queueCount = next.config() instanceof SinkConfig sink ? sink.parallel() : 1;
+            rollout.requireInEffect(revision, queueCount, lagging);
+        } else if (commits) {
+            change.addAllPendingNodes(rollout.await(lagging));
         }
         return change.setConnector(trees.describe(next).toBuilder().setRevision(revision)).build();
     }

@@ -7,14 +7,21 @@ import io.carillon.api.between.ConnectorStep;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.connector.ConnectorKind;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs the {@link ConnectorSteps} for one definition on all nodes. Calls block. */
 record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
+    private static final long WAIT_SECONDS = 30;
+    private static final long WAIT_SECONDS_MAX = 600;
+
     /** The sum over the nodes that respond. */
     ConnectorQueues inspect() {
         return sum(nodes.ask(step(ConnectorStep.Action.INSPECT)).answers().values());
@@ -30,6 +37,46 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
             pending.addAll(responses.answers().keySet());
         }
         return pending;
+    }
+
+    /** Waits until all nodes have applied a revision and that many queues have a leader. */
+    void requireInEffect(long revision, int queues, List<String> lagging) throws Refused {
+        Deadline caller = Context.current().getDeadline();
+        Deadline end =
+                caller == null
+                        ? Deadline.after(WAIT_SECONDS, TimeUnit.SECONDS)
+                        : caller.offset(-1, TimeUnit.SECONDS)
+                                .minimum(Deadline.after(WAIT_SECONDS_MAX, TimeUnit.SECONDS));
+        NodeFanOut.Said last =
+                nodes.askWhile(
+                        step(ConnectorStep.Action.AWAIT),
+                        responses -> !obstacles(responses, revision, queues, lagging).isEmpty(),
+                        end);
+        List<String> obstacles = obstacles(last, revision, queues, lagging);
+        if (!obstacles.isEmpty()) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "%s %s is saved, but not yet in effect (%s); check carillonctl cluster status and the logs, then run update --wait"
+                            .formatted(kind.noun(), name, String.join("; ", obstacles)));
+        }
+    }
+
+    private static List<String> obstacles(
+            NodeFanOut.Said responses, long revision, int queues, List<String> lagging) {
+        List<String> found = new ArrayList<>();
+        responses.refusals().forEach((node, why) -> found.add(node + ": " + why.getMessage()));
+        for (var response : responses.answers().entrySet()) {
+            ConnectorQueues state = response.getValue().getConnectorQueues();
+            if (state.hasRevision()
+                    ? state.getRevision() < revision
+                    : lagging.contains(response.getKey())) {
+                found.add(response.getKey() + " has not received it");
+            }
+        }
+        if (found.isEmpty() && sum(responses.answers().values()).getQueues() < queues) {
+            found.add("a queue has no leader");
+        }
+        return found;
     }
 
     /** A work queue is in effect nowhere until its shard's leader has opened it. */

@@ -17,7 +17,9 @@ public record WorkQueueSteps(Definitions<WorkQueueConfig> definitions, Shards sh
     ConnectorQueues run(ConnectorStep step) throws Refused {
         Definition<WorkQueueConfig> defined = definitions.all().get(step.getName());
         ConnectorQueues.Builder found =
-                ConnectorQueues.newBuilder().setReadOnly(defined != null && defined.isReadOnly());
+                ConnectorQueues.newBuilder()
+                        .setReadOnly(defined != null && defined.isReadOnly())
+                        .setRevision(defined == null ? 0 : defined.revision());
         List<String> ids = WorkQueueSpec.clientIds(step.getName(), shards::number);
         String queueId = ids.getLast();
         if (!Await.answer(new SinkQueues(shards).leads(queueId))) {

@@ -7,25 +7,34 @@ import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.LedShards;
 import io.carillon.api.Refused;
 import io.carillon.api.between.DelayedPage;
+import io.carillon.api.between.DelayedPagePurged;
+import io.carillon.api.between.PurgeDelayedPage;
 import io.carillon.api.v1.CancelDelayedRequest;
 import io.carillon.api.v1.DelayedMessage;
 import io.carillon.api.v1.ListDelayedRequest;
+import io.carillon.api.v1.PurgeDelayedRequest;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.shard.Shards;
 import io.carillon.shard.outbox.DelayedId;
 import io.carillon.shard.outbox.DelayedMessages;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /** Lists and cancels the delayed messages of the shards that this node leads. Blocks. */
 record DelayedHandlers(Shards shards, LedShards led) {
+    // What one request may read without finding a match.
+    private static final int SKIPPED_MAX = 20_000;
+    private static final long SKIPPED_BYTES_MAX = 64 << 20;
+
     void register(Handlers handlers) {
         handlers.on(ListDelayedRequest.class, this::list);
         handlers.onCommand(CancelDelayedRequest.class, this::cancel);
+        handlers.on(PurgeDelayedPage.class, this::purge);
     }
 
     /** Merges the shards, and reads a shard's next messages when its last one was taken. */
@@ -34,51 +43,92 @@ record DelayedHandlers(Shards shards, LedShards led) {
                 request.getPageToken().isEmpty()
                         ? DelayedId.FIRST
                         : id(request.getPageToken()).next();
+        DelayedSelection selection =
+                DelayedSelection.of(request.getFilter(), request.getUserName());
         List<Integer> numbers = led.now();
-        TreeMap<String, DelayedMessage> next = new TreeMap<>();
-        Set<String> lastRead = new HashSet<>();
+        Queue<Deque<DelayedMessages.Entry>> batches =
+                new PriorityQueue<>(
+                        Comparator.comparing(batch -> batch.getFirst().id(), DelayedId.ORDER));
         for (int shard : numbers) {
-            lastRead.add(read(shard, from, request.getPayloads(), next));
+            read(shard, from, batches);
         }
-        DelayedPage.Builder page = DelayedPage.newBuilder().setCoverage(led.coverage(numbers));
+        DelayedPage.Builder page =
+                DelayedPage.newBuilder().setCoverage(led.coverage(numbers)).setFiltered(true);
         int bytes = 0;
-        while (!next.isEmpty()
+        int skipped = 0;
+        long skippedBytes = 0;
+        while (!batches.isEmpty()
                 && page.getMessagesCount() < request.getPageSize()
                 && bytes < AdminViews.PAGE_BYTES) {
-            DelayedMessage message = next.pollFirstEntry().getValue();
-            page.addMessages(message);
-            bytes += message.getSerializedSize();
-            if (lastRead.remove(message.getId())) {
-                DelayedId id = id(message.getId());
-                lastRead.add(read(id.shard(), id.next(), request.getPayloads(), next));
+            DelayedMessages.Entry entry = next(batches);
+            if (selection.matches(entry.row())) {
+                DelayedMessage message = describe(entry, request.getPayloads());
+                page.addMessages(message);
+                bytes += message.getSerializedSize();
+                continue;
+            }
+            skippedBytes += entry.row().message().bytes();
+            if (++skipped == SKIPPED_MAX || skippedBytes >= SKIPPED_BYTES_MAX) {
+                page.addMessages(DelayedMessage.newBuilder().setId(entry.id().toString()));
+                break;
             }
         }
-        return page.setMore(!next.isEmpty()).build();
+        return page.setMore(!batches.isEmpty()).build();
     }
 
-    /** Returns the last ID that it has read; empty if none. */
-    private String read(
-            int shard, DelayedId from, boolean payloads, Map<String, DelayedMessage> into)
-            throws Refused {
-        String id = "";
-        for (DelayedMessages.Entry entry :
-                Await.answer(shards.admin(shard, leader -> leader.delayed().page(from)))) {
-            id = entry.id().toString();
-            PendingMessage row = entry.row();
-            Author author = row.author();
-            var message =
-                    AdminViews.message(row.message(), row.qos(), row.retain(), payloads)
-                            .setPublisher(author == null ? "" : author.clientId());
-            into.put(
-                    id,
-                    DelayedMessage.newBuilder()
-                            .setId(id)
-                            .setDue(AdminViews.time(entry.id().dueMillis()))
-                            .setUserName(row.owner())
-                            .setMessage(message)
-                            .build());
+    private DelayedMessages.Entry next(Queue<Deque<DelayedMessages.Entry>> batches) throws Refused {
+        Deque<DelayedMessages.Entry> batch = batches.remove();
+        DelayedMessages.Entry entry = batch.removeFirst();
+        if (batch.isEmpty()) {
+            read(entry.id().shard(), entry.id().next(), batches);
+        } else {
+            batches.add(batch);
         }
-        return id;
+        return entry;
+    }
+
+    private void read(int shard, DelayedId from, Queue<Deque<DelayedMessages.Entry>> batches)
+            throws Refused {
+        List<DelayedMessages.Entry> batch =
+                Await.answer(shards.admin(shard, leader -> leader.delayed().page(from)));
+        if (!batch.isEmpty()) {
+            batches.add(new ArrayDeque<>(batch));
+        }
+    }
+
+    private static DelayedMessage describe(DelayedMessages.Entry entry, boolean payloads) {
+        PendingMessage row = entry.row();
+        Author author = row.author();
+        var message =
+                AdminViews.message(row.message(), row.qos(), row.retain(), payloads)
+                        .setPublisher(author == null ? "" : author.clientId());
+        return DelayedMessage.newBuilder()
+                .setId(entry.id().toString())
+                .setDue(AdminViews.time(entry.id().dueMillis()))
+                .setUserName(row.owner())
+                .setMessage(message)
+                .build();
+    }
+
+    private DelayedPagePurged purge(PurgeDelayedPage step) throws Refused {
+        PurgeDelayedRequest request = step.getSelection();
+        DelayedSelection selection =
+                DelayedSelection.of(request.getFilter(), request.getUserName());
+        DelayedMessages.Canceled page =
+                Await.answer(
+                        shards.adminCommit(
+                                step.getShard(),
+                                leader ->
+                                        leader.delayed()
+                                                .cancelPage(
+                                                        step.getAfter(),
+                                                        selection::matches,
+                                                        request.getDryRun())));
+        return DelayedPagePurged.newBuilder()
+                .setCount(page.count())
+                .setNext(page.next())
+                .setShards(shards.count())
+                .build();
     }
 
     private void cancel(CancelDelayedRequest request) throws Refused {

@@ -102,7 +102,9 @@ public final class SubscribeFlow {
                 items.add(item);
             }
         }
-        return new SubscribeCommand(1, items);
+        boolean leaderSupportsIt =
+                broker.features().shards().atLevel3() || !broker.sessions().leadersChange();
+        return new SubscribeCommand(1, items, leaderSupportsIt);
     }
 
     private SubscribeCommand.Item noted(Subscribe.Request request, SubscribeCommand.Item outcome) {

@@ -2,6 +2,7 @@ package io.carillon.shard.outbox;
 
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record DelayedId(long dueMillis, long number) {
     public static final DelayedId FIRST = new DelayedId(0, 0);
+    public static final Comparator<DelayedId> ORDER =
+            Comparator.comparingLong(DelayedId::dueMillis)
+                    .thenComparing(DelayedId::number, Long::compareUnsigned);
 
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{12}-[0-9a-f]{16}");
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,9 @@ public final class DelayedMessages {
 
     /** A message that is not due yet, or waits for the outbox. */
     public record Entry(DelayedId id, PendingMessage row) {}
+
+    /** How many messages of a page matched, and its last ID: empty after the last page. */
+    public record Canceled(int count, String next) {}
 
     private final ShardContext shard;
     private final ShardOutbox outbox;
@@ -229,6 +233,18 @@ public final class DelayedMessages {
             remove(List.of(new Entry(id, PendingMessage.decode(row))), List.of());
         }
         return row != null;
+    }
+
+    /** Cancels the matching messages of the page after an ID; the first page if that is empty. */
+    public Canceled cancelPage(String after, Predicate<PendingMessage> selection, boolean dryRun) {
+        DelayedId last = DelayedId.parse(after);
+        List<Entry> page = page(last == null ? DelayedId.FIRST : last.next());
+        List<Entry> matching = page.stream().filter(each -> selection.test(each.row())).toList();
+        if (!dryRun && !matching.isEmpty()) {
+            shard.journal().requireRoom();
+            remove(matching, List.of());
+        }
+        return new Canceled(matching.size(), page.isEmpty() ? "" : page.getLast().id().toString());
     }
 
     /** The next few messages from an ID on; empty at the end. */

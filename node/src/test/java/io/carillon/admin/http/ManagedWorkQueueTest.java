@@ -147,6 +147,31 @@ final class ManagedWorkQueueTest {
     }
 
     @Test
+    void waitFailsUntilTheDefinitionIsInEffect() throws Exception {
+        start();
+        run(0, "", "subscription add --client=$queue/q mine");
+        run(0, "Would create", CREATE + " --wait --dry-run");
+        Carillonctl.Program impatient =
+                (environment, out, err, arguments) -> {
+                    arguments[List.of(arguments).indexOf(Carillonctl.LONG_TIMEOUT)] = "--timeout=4";
+                    return ctl.program().run(environment, out, err, arguments);
+                };
+        new Carillonctl(ctl.address(), directory, impatient)
+                .expect(5, "q is saved, but not yet in effect", (CREATE + " --wait").split(" "));
+        run(0, "", "session delete --yes $queue/q");
+        run(0, "unchanged", "work-queue update q --wait");
+        run(0, "", "publish --qos=1 jobs/a 1");
+        run(0, "jobs/a", "queue list $queue/q");
+        assertEquals(
+                200, node.send("PATCH work-queues/q?wait=true", "{\"maxInflight\": 1}").status());
+        run(
+                0,
+                "Created",
+                "sink create s --wait --set topics=none --set parallel=2 --set http.url="
+                        + node.url());
+    }
+
+    @Test
     void aSessionThatAClientOpenedFirstIsKept() throws Exception {
         start();
         run(0, "", "subscription add --client=$queue/q mine");

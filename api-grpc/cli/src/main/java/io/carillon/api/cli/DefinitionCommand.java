@@ -2,6 +2,7 @@ package io.carillon.api.cli;
 
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.manifest.ManifestParser;
 import io.carillon.api.cli.manifest.Trees;
@@ -71,6 +72,24 @@ abstract class DefinitionCommand {
         @Option(names = "--dry-run", description = "Validate and show what would change.")
         boolean dryRun;
 
+        @Option(
+                names = "--wait",
+                description =
+                        "Wait until it is in effect on all nodes, and fail if --timeout passes first.")
+        boolean wait;
+
+        /** A node of an earlier release ignores the option. */
+        ConnectorChange checked(ConnectorChange change) {
+            if (wait && change.getPendingNodesCount() > 0) {
+                throw new Problem(
+                        name
+                                + " is saved, but "
+                                + ConnectorCalls.remark(change)
+                                + "; check carillonctl cluster status");
+            }
+            return change;
+        }
+
         PutConnectorRequest.Builder request(Carillonctl ctl, List<String> removed) {
             JsonObject config =
                     file == null ? new JsonObject() : ManifestParser.read(file, ctl.environment());
@@ -84,6 +103,7 @@ abstract class DefinitionCommand {
             return PutConnectorRequest.newBuilder()
                     .setName(name)
                     .setConfig(Trees.struct(config))
+                    .setWait(wait)
                     .setDryRun(dryRun);
         }
 
@@ -109,7 +129,9 @@ abstract class DefinitionCommand {
 
     void createFrom(Settings settings) {
         report(
-                calls().put().apply(settings.request(ctl, List.of()).setIfRevision(0).build()),
+                settings.checked(
+                        calls().put()
+                                .apply(settings.request(ctl, List.of()).setIfRevision(0).build())),
                 (settings.dryRun ? "Would create " : "Created ") + settings.name + ".");
     }
 
@@ -125,7 +147,7 @@ abstract class DefinitionCommand {
         ConnectorChange change =
                 settings.dryRun ? planned : calls().patch().apply(request.setDryRun(false).build());
         report(
-                change,
+                settings.checked(change),
                 change.getChangedKeysCount() == 0
                         ? settings.name + " is unchanged."
                         : "%s %s: %s."
