@@ -150,7 +150,7 @@ groups:
 
       - alert: CarillonPeerSlow
         expr: rate(carillon_peer_refused_total[5m]) > 0 or rate(carillon_peer_dropped_total[5m]) > 0
-        for: 5m
+        for: 10m
         labels:
           severity: warning
         annotations:
