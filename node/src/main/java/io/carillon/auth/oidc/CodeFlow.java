@@ -199,7 +199,13 @@ final class CodeFlow implements AutoCloseable {
             throw new AuthException("the UserInfo response is not JSON for the ID token's subject");
         }
         JWTClaimsSet.Builder all = new JWTClaimsSet.Builder(info.toJWTClaimsSet());
-        claims.getClaims().forEach(all::claim);
+        claims.getClaims()
+                .forEach(
+                        (name, value) -> {
+                            if (value != null) {
+                                all.claim(name, value);
+                            }
+                        });
         return all.build();
     }
 

@@ -122,6 +122,16 @@ final class AdminProviderTest extends AccessFixture {
     }
 
     @Test
+    void aNullClaimInTheIdTokenIsTakenFromUserInfo() throws Exception {
+        JsonObject session =
+                signOn(id -> provider.sign(id.claim("groups", null).serializeNullClaims(true)))
+                        .json();
+        assertEquals(
+                "read",
+                caller(session.get("token").getAsString()).json().get("role").getAsString());
+    }
+
+    @Test
     void reinstatingAUserRevivesNoSession() throws Exception {
         String session = signOn(provider::sign).json().get("token").getAsString();
         command("(?s).*", "user revoke id-7");

@@ -47,6 +47,7 @@ final class FakeProvider implements AutoCloseable {
         String json =
                 switch (exchange.getRequestURI().getPath()) {
                     case "/keys" -> TokenIssuer.keySet(signer);
+                    case "/userinfo" -> "{'sub':'id-7','groups':['cn=support']}";
                     case "/token" ->
                             "{'access_token':'a','token_type':'Bearer','id_token':'"
                                     + idToken
@@ -58,6 +59,7 @@ final class FakeProvider implements AutoCloseable {
                     }
                     default ->
                             ("{'issuer':'@','jwks_uri':'@/keys','token_endpoint':'@/token',"
+                                            + "'userinfo_endpoint':'@/userinfo',"
                                             + "'authorization_endpoint':'@/auth','introspection_endpoint':'@/introspect'}")
                                     .replace("@", url());
                 };
