@@ -114,7 +114,7 @@ final class RevocationApi extends RevocationServiceImplBase {
         UserChecks.description(request.getReason());
         String caller = Reply.caller().name();
         RevokedUsers target = request.getName()::equals;
-        if (target.coversCaller(caller)) {
+        if (target.coversCaller(caller, Reply.caller().aliases())) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
                     "you cannot revoke yourself; use another admin's credentials");

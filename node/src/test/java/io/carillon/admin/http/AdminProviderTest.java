@@ -109,6 +109,8 @@ final class AdminProviderTest extends AccessFixture {
         String session = signOn(provider::sign).json().get("token").getAsString();
         String first = issue("first", session);
         String second = issue("second", provider.sign(person("admins")));
+        node.send("POST users/id-7/revoke", "", "Authorization: Bearer " + session)
+                .assertProblem(409, "yourself");
         command("first, second", "user revoke id-7");
         assertEquals(401, caller(first).status());
         assertEquals(401, caller(second).status());
