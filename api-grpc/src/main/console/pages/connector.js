@@ -141,7 +141,13 @@ export async function testConnector(kind, definition) {
           'Send',
           'Send one test message? PostgreSQL and Kafka roll it back; an HTTP target receives it.',
           message,
-          (get) => call('ConnectorService/CheckSink', { ...definition, topic: get('topic'), payload: get('payload') }),
+          (get) =>
+            call('ConnectorService/CheckSink', {
+              ...definition,
+              topic: get('topic'),
+              payload: get('payload'),
+              rollBack: true,
+            }),
         );
   return result && `Test succeeded in ${result.millis} ms: ${result.answer}`;
 }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class Bans implements BanCheck, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.ban");
 
-    static final MetadataTable TABLE = MetadataTable.global("bans");
+    public static final MetadataTable TABLE = MetadataTable.global("bans");
 
     /** A lifted ban is kept so that a node which migrates late does not restore it. */
     private static final long LIFTED_MILLIS = 7L * 24 * 3_600_000;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.carillon.admin.backup.BackupFile;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
@@ -29,6 +30,7 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -165,6 +167,32 @@ final class RestorationTest {
         try (Broker broker = start()) {
             ctl(broker).expect("mallory", "ban", "list");
             assertTrue(verify(backUp(broker)).contains("feature level 1"));
+        }
+    }
+
+    /** Release 5675f2ef treats every backup like one of level 2. */
+    @Test
+    void theBansOfLevel1AreValidRowsOfLevel2() throws Exception {
+        settings.add("node.initialFeatureLevel=1");
+        Path file;
+        try (Broker broker = start()) {
+            ctl(broker).expect("", "ban", "add", "--user", "mallory");
+            file = backUp(broker);
+        }
+        try (var zip = FileSystems.newFileSystem(file)) {
+            Path manifest = zip.getPath("manifest.json");
+            Files.writeString(
+                    manifest,
+                    Files.readString(manifest)
+                            .replace("\"featureLevel\": 1", "\"featureLevel\": 2"));
+        }
+        try (BackupFile backup = BackupFile.open(file)) {
+            assertEquals(Map.of(), backup.legacyBans());
+        }
+        data = data.resolve("new");
+        restoreCluster(file);
+        try (Broker broker = start()) {
+            ctl(broker).expect("mallory", "ban", "list");
         }
     }
 

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.api.v1.CheckSinkRequest;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.testing.AdminCalls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -135,6 +137,18 @@ final class PostgresSinkIT {
         postgres.sql("ALTER TABLE " + table + " DROP needed");
 
         postgres.awaitRows("SELECT * FROM " + table, "a|\"text\"");
+    }
+
+    @Test
+    void aCheckKeepsItsRowUnlessItAsksForARollback() throws Exception {
+        start("", "topics=a", "postgres.table=checked");
+        node.awaitCtl("passing", "sink", "list");
+        CheckSinkRequest.Builder check = CheckSinkRequest.newBuilder().setName("history");
+        try (AdminCalls admin = node.admin()) {
+            var _ = admin.connectors().checkSink(check.setTopic("kept").build());
+            var _ = admin.connectors().checkSink(check.setTopic("gone").setRollBack(true).build());
+        }
+        postgres.awaitRows("SELECT topic FROM checked", "kept");
     }
 
     @Test

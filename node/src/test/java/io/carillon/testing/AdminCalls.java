@@ -7,6 +7,7 @@ import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceBlockingStub;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.carillon.api.v1.ConnectorServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceBlockingStub;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
@@ -102,6 +103,11 @@ public final class AdminCalls implements AutoCloseable {
 
     public BanServiceBlockingStub bans() {
         return BanServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    public ConnectorServiceGrpc.ConnectorServiceBlockingStub connectors() {
+        return ConnectorServiceGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
 

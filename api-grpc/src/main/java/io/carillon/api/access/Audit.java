@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,11 @@ public final class Audit {
     private static final int TEXT_LENGTH_MAX = 200;
     private static final int TOPICS_MAX = 20;
     private static final int ITEMS_MAX = 100;
+
+    /** Even the longest names fit into the details of an event. */
+    private static final int NAMES_PER_EVENT = 9;
+
+    private static final String NAME_LIST = "changed ";
 
     /** The repeated fields that define permissions. */
     private static final Set<String> SHOWN_LISTS =
@@ -113,8 +119,24 @@ public final class Audit {
                 .log();
     }
 
+    /** Whether the event comes from {@link #changed}. */
+    public static boolean isNameList(AuditEvent event) {
+        return event.getDetails().startsWith(NAME_LIST);
+    }
+
     /** Lists what a bulk call has changed, which its request does not show. */
     public static void changed(Caller caller, String call, List<String> names) {
+        names.stream()
+                .gather(Gatherers.windowFixed(NAMES_PER_EVENT))
+                .forEach(
+                        part ->
+                                emit(
+                                        caller,
+                                        event(
+                                                AuditEvent.Kind.CHANGE,
+                                                call,
+                                                NAME_LIST + text(part),
+                                                "OK")));
         for (int from = 0; from < names.size(); from += ITEMS_MAX) {
             LOG.atInfo()
                     .addMarker(AUDIT)

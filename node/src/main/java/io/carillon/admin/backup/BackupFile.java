@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.Checksum;
 import io.carillon.api.v1.BackupManifest;
+import io.carillon.ban.Bans;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.BackupRows;
+import io.carillon.metadata.store.MetadataLayout;
 import io.carillon.shard.reshard.Resharder;
 import io.carillon.storage.Space;
 import java.io.Closeable;
@@ -28,8 +31,11 @@ public final class BackupFile implements Closeable, Resharder.Source {
     static final int FORMAT = 1;
     static final String MANIFEST = "manifest.json";
 
-    /** Rows in the entry of shard 0 for the bans of feature level 1, which no shard stores. */
-    static final Space BANS = new Space("bans");
+    /**
+     * No shard stores the bans of feature level 1. A backup has them in the format of level 2,
+     * which release 5675f2ef restores too.
+     */
+    static final BackupRows BANS = new BackupRows(Bans.TABLE);
 
     private static final int MANIFEST_BYTES_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
@@ -123,7 +129,11 @@ public final class BackupFile implements Closeable, Resharder.Source {
         readAll(
                 shard,
                 (space, key, value) -> {
-                    if (!space.equals(BANS)) {
+                    boolean added =
+                            holdsLegacyBans(space)
+                                    && (BackupRows.isVersion(key, value)
+                                            || BANS.decode(key, value).isPresent());
+                    if (!added) {
                         rows.row(space, key, value);
                     }
                 });
@@ -135,11 +145,15 @@ public final class BackupFile implements Closeable, Resharder.Source {
         readAll(
                 0,
                 (space, key, value) -> {
-                    if (space.equals(BANS)) {
-                        bans.put(new String(key, UTF_8), value);
+                    if (holdsLegacyBans(space)) {
+                        BANS.decode(key, value).ifPresent(row -> bans.put(row.key(), row.value()));
                     }
                 });
         return bans;
+    }
+
+    private boolean holdsLegacyBans(Space space) {
+        return manifest.getFeatureLevel() < FeatureLevel.V2 && space.equals(MetadataLayout.SPACE);
     }
 
     /**

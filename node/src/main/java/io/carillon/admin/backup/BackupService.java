@@ -16,6 +16,7 @@ import io.carillon.ban.Ban;
 import io.carillon.ban.Bans;
 import io.carillon.config.Version;
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.BackupRows;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,8 +104,11 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
                 while (file.append(snapshot.read(shard, file.offset()))) {
                     stream.send(drain(buffer, checksum, shard).build());
                 }
+                if (shard == 0 && !unreplicated.isEmpty()) {
+                    file.append(BackupRows.version());
+                }
                 for (Ban ban : shard == 0 ? unreplicated : List.<Ban>of()) {
-                    file.append(ban);
+                    file.append(BackupFile.BANS.encode(ban.key(), ban.toBytes()));
                     if (buffer.size() > BUFFERED_BYTES_MAX) {
                         stream.send(drain(buffer, checksum, shard).build());
                     }

@@ -6,11 +6,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.Checksum;
 import io.carillon.api.v1.BackupManifest;
-import io.carillon.ban.Ban;
 import io.carillon.bytes.FieldWriter;
+import io.carillon.metadata.store.MetadataLayout;
+import io.carillon.record.KeyValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Objects;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -44,15 +46,15 @@ final class BackupWriter implements Closeable {
         return !data.isEmpty();
     }
 
-    /** Adds a ban of feature level 1 to the current shard. */
-    void append(Ban ban) throws IOException {
-        byte[] space = BackupFile.BANS.name().getBytes(UTF_8);
+    /** Adds a row of the metadata store to the current shard. */
+    void append(KeyValue row) throws IOException {
+        byte[] space = MetadataLayout.SPACE.name().getBytes(UTF_8);
         byte[] part =
                 new FieldWriter(128)
                         .putByte(space.length)
                         .putRest(space)
-                        .putSized(ban.key().getBytes(UTF_8))
-                        .putSized(ban.toBytes())
+                        .putSized(row.key())
+                        .putSized(Objects.requireNonNull(row.value()))
                         .toBytes();
         append(ByteString.copyFrom(new FieldWriter(128).putSized(part).toBytes()));
     }

@@ -201,7 +201,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                         : sinks.find(name).config();
         TestSinkRequest message =
                 TestSinkRequest.newBuilder()
-                        .setRollBack(!request.getCommit())
+                        .setRollBack(request.getRollBack())
                         .setTopic(
                                 request.getTopic().isEmpty() ? "carillon/test" : request.getTopic())
                         .setPayload(

@@ -1,6 +1,7 @@
 package io.carillon.admin.inspect;
 
 import com.google.protobuf.util.Timestamps;
+import io.carillon.api.access.Audit;
 import io.carillon.api.v1.AuditEvent;
 import io.carillon.api.v1.ListAuditEventsResponse;
 import io.carillon.loop.AnyThread;
@@ -12,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,9 @@ public final class AuditTrail implements AutoCloseable {
     private static final int DETAILS_LENGTH_MAX = 2_000;
     private static final long SAVE_DELAY_SECONDS = 2;
 
+    /** The names of a bulk change have their own bound too. */
+    private record RingKey(AuditEvent.Kind kind, boolean nameLists) {}
+
     /** Drops the oldest events when it is full. */
     private static final class Ring {
         final ArrayDeque<AuditEvent> events = new ArrayDeque<>();
@@ -49,7 +53,7 @@ public final class AuditTrail implements AutoCloseable {
     private final String node;
     private final Path file;
     private final InstantSource clock;
-    private final Map<AuditEvent.Kind, Ring> rings = new EnumMap<>(AuditEvent.Kind.class);
+    private final Map<RingKey, Ring> rings = new LinkedHashMap<>();
     private final AtomicBoolean unsaved = new AtomicBoolean();
     private final Object fileLock = new Object();
     private long lastMicros;
@@ -93,13 +97,18 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     private void add(AuditEvent event) {
-        rings.computeIfAbsent(event.getKind(), _ -> new Ring()).add(event);
+        rings.computeIfAbsent(
+                        new RingKey(event.getKind(), Audit.isNameList(event)), _ -> new Ring())
+                .add(event);
     }
 
     /** Those of one kind, or all if it is unspecified. */
     synchronized List<AuditEvent> events(AuditEvent.Kind kind) {
         return rings.entrySet().stream()
-                .filter(each -> kind == AuditEvent.Kind.KIND_UNSPECIFIED || each.getKey() == kind)
+                .filter(
+                        each ->
+                                kind == AuditEvent.Kind.KIND_UNSPECIFIED
+                                        || each.getKey().kind() == kind)
                 .flatMap(each -> each.getValue().events.stream())
                 .toList();
     }

@@ -95,6 +95,22 @@ final class UndoTest {
     }
 
     @Test
+    void theAuditLogNamesPrunedUsers() throws IOException {
+        apply(0, "1 change", "users: {ana: {}}", "");
+        apply(0, "1 change", "users: {}", "--prune");
+        run(0, "ApplyUsers prune", "audit --search=ana");
+    }
+
+    @Test
+    void aPlanDoesNotAdviseWhatTheFileDoes() throws IOException {
+        String rules = "acl: {rules: [{allow: all, topics: [a]}]}\n";
+        apply(0, "--default deny", rules, "--dry-run");
+        assertFalse(
+                apply(0, "2 changes", rules + "access: {denyByDefault: true}", "--dry-run")
+                        .contains("--default deny"));
+    }
+
+    @Test
     void singleDeletionsAreUndoneAndLaterEditsAreKept() throws IOException {
         apply(
                 0,

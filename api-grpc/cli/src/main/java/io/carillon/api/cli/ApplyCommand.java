@@ -6,6 +6,7 @@ import io.carillon.api.cli.manifest.ChangeScope;
 import io.carillon.api.cli.manifest.Manifest;
 import io.carillon.api.cli.manifest.Plan;
 import io.carillon.api.cli.output.Cell;
+import io.grpc.Channel;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -74,7 +75,7 @@ final class ApplyCommand implements Runnable {
                     manifest.plan(
                             file,
                             ctl.environment(),
-                            () -> scope.attach(ctl.calls()),
+                            () -> scope.attach(connect()),
                             new ApplyOptions(prune, owner, takeOver, issueTokens, keepBacklog));
             plan.warnings().forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
             if (dryRun) {
@@ -89,6 +90,13 @@ final class ApplyCommand implements Runnable {
                 execute(plan, plan.changes() + plan.labels() == 0 ? "" : begin(scope, plan));
             }
         }
+    }
+
+    private Channel connect() {
+        Channel channel = ctl.calls();
+        NewerOption.check(channel, "--keep-backlog", keepBacklog);
+        NewerOption.check(channel, "--owner", !owner.isEmpty());
+        return channel;
     }
 
     private String begin(ChangeScope scope, Plan plan) {

@@ -136,6 +136,7 @@ abstract class DefinitionCommand {
     }
 
     void updateFrom(Settings settings, Removals removed) {
+        NewerOption.check(ctl.calls(), "--keep-backlog", removed.keepBacklog);
         PutConnectorRequest.Builder request =
                 settings.request(ctl, removed.keys).setKeepBacklog(removed.keepBacklog);
         ConnectorChange planned = calls().patch().apply(request.setDryRun(true).build());

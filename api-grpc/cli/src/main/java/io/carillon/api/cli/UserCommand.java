@@ -6,7 +6,6 @@ import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.ChangedNode;
-import io.carillon.api.v1.GetCallerRequest;
 import io.carillon.api.v1.GetUserRequest;
 import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.ListUsersResponse;
@@ -296,12 +295,7 @@ final class UserCommand {
     }
 
     private int previewRemoval(String name, DryRun dryRun) {
-        // A release without this call would ignore dry_run, and remove the user.
-        if (stub().getCaller(GetCallerRequest.getDefaultInstance()).getCallsList().stream()
-                .noneMatch(call -> call.endsWith("RevokeUser"))) {
-            throw new Problem(
-                    "this dry run needs the admin role and a node of this release; nothing was changed");
-        }
+        NewerOption.check(ctl.calls(), "--dry-run", true);
         ChangeUserResponse plan =
                 stub().removeUser(
                                 RemoveUserRequest.newBuilder()

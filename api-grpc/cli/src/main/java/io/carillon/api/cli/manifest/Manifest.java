@@ -3,6 +3,7 @@ package io.carillon.api.cli.manifest;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.carillon.api.v1.OwnerServiceGrpc;
 import io.grpc.Channel;
 import java.util.List;
@@ -52,6 +53,12 @@ public final class Manifest implements AutoCloseable {
             }
         }
         plan.requireValid();
+        // The node judges each entry against the present state.
+        if (manifest.get("access") instanceof JsonObject access
+                && new JsonPrimitive("true").equals(access.get("denyByDefault"))) {
+            plan.warnings()
+                    .removeIf(each -> each.endsWith("carillonctl access set --default deny"));
+        }
         return plan;
     }
 

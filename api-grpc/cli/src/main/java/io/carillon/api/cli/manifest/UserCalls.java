@@ -1,5 +1,6 @@
 package io.carillon.api.cli.manifest;
 
+import io.carillon.api.v1.AccessImpact;
 import io.carillon.api.v1.ApplyServiceGrpc;
 import io.carillon.api.v1.ApplyUsersRequest;
 import io.carillon.api.v1.ApplyUsersResponse;
@@ -57,15 +58,36 @@ record UserCalls(Channel channel) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            return ApplyUsersResponse.newBuilder()
-                    .addAllResults(
-                            batch.stream().map(user -> applyOne(user, prune, dryRun)).toList())
-                    .build();
+            return applyEach(batch, prune, dryRun);
         }
     }
 
     /** For a node of an older release, during a rolling upgrade. */
-    private Result applyOne(PutUserRequest user, boolean prune, boolean dryRun) {
+    private ApplyUsersResponse applyEach(
+            List<PutUserRequest> batch, boolean prune, boolean dryRun) {
+        ApplyUsersResponse.Builder response = ApplyUsersResponse.newBuilder();
+        AccessImpact.Builder impact = AccessImpact.newBuilder();
+        for (PutUserRequest user : batch) {
+            try {
+                response.addResults(applyOne(user, prune, dryRun, impact));
+            } catch (StatusRuntimeException e) {
+                switch (e.getStatus().getCode()) {
+                    case INVALID_ARGUMENT, FAILED_PRECONDITION ->
+                            response.addResults(
+                                    Result.newBuilder()
+                                            .setName(user.getName())
+                                            .setError(
+                                                    String.valueOf(
+                                                            e.getStatus().getDescription())));
+                    default -> throw e;
+                }
+            }
+        }
+        return (prune ? response : response.setImpact(impact)).build();
+    }
+
+    private Result applyOne(
+            PutUserRequest user, boolean prune, boolean dryRun, AccessImpact.Builder impact) {
         Result.Builder result = Result.newBuilder().setName(user.getName());
         try {
             result.setBefore(
@@ -76,9 +98,13 @@ record UserCalls(Channel channel) {
             }
         }
         if (!prune) {
-            return result.setChanged(
-                            users().putUser(user.toBuilder().setDryRun(dryRun).build())
-                                    .getChanged())
+            var put = users().putUser(user.toBuilder().setDryRun(dryRun).build());
+            long clients = impact.getClients() + put.getImpact().getClients();
+            impact.mergeFrom(put.getImpact()).setClients(clients);
+            // Such a node does not report whether the password differs.
+            return result.setChanged(put.getChanged() || put.getCreated())
+                    .setPasswordChanged(
+                            !user.getPassword().isEmpty() || user.getPasswordHashesCount() > 0)
                     .build();
         }
         if (result.getBefore().getHashesCount() > 0 && !result.getBefore().getStoredPassword()) {
