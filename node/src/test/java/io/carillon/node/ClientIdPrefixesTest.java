@@ -43,7 +43,8 @@ final class ClientIdPrefixesTest {
                         "InternalSessions.java",
                         // EMQX's topic filters, not client IDs.
                         "Compatibility.java",
-                        "RuleList.java"),
+                        "RuleList.java",
+                        "RuleWarnings.java"),
                 found);
     }
 }

@@ -19,7 +19,8 @@ final class PublicationSitesTest {
             List.of("Publication", "PublishingFields", "LoadedFanOut");
 
     /** These delete a retained message, and route nothing. */
-    private static final List<String> DELETERS = List.of("RetainedSlices", "ImportReceipts");
+    private static final List<String> DELETERS =
+            List.of("RetainedSlices", "ImportReceipts", "Canary");
 
     private static List<String> creators(PublishEntry entry) {
         return switch (entry) {

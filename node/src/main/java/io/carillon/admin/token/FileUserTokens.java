@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +38,22 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
 
     private enum State {
-        PRESENT,
-        REMOVED,
-        REPLACED
+        PRESENT("PRESENT"),
+        REMOVED("REMOVED"),
+        REPLACED("REPLACED");
+
+        private final String stored;
+
+        State(String stored) {
+            this.stored = stored;
+        }
+
+        static State parse(String text) {
+            return Stream.of(values())
+                    .filter(each -> each.stored.equals(text))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     /**
@@ -74,7 +88,7 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
                                     + " is corrupt; delete it, and revoke the tokens of removed users");
                 }
                 String[] fields = line.split(" ", -1);
-                owners.put(fields[0], new Owner(fields[1], fields[2], State.valueOf(fields[3])));
+                owners.put(fields[0], new Owner(fields[1], fields[2], State.parse(fields[3])));
             }
         }
         saved = Map.copyOf(owners);
@@ -189,7 +203,7 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
                                                 name,
                                                 owner.binding(),
                                                 owner.password(),
-                                                owner.state().name()))
+                                                owner.state().stored))
                                 .append('\n'));
         Path next = path.resolveSibling(path.getFileName() + ".new");
         try {

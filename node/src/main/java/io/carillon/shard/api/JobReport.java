@@ -24,29 +24,35 @@ public record JobReport(Kind kind, int packetId, String detail) {
 
     /** The names are sent between nodes. */
     public enum Kind {
-        DONE,
+        DONE("DONE"),
         /** The worker answered with an error; the detail is the dead letter's reason. */
-        REJECTED,
+        REJECTED("REJECTED"),
         /** The worker asks for a retry; the detail is its {@code retry-after}. */
-        LATER,
+        LATER("LATER"),
         /** This worker may not or cannot receive the job. */
-        SKIPPED,
+        SKIPPED("SKIPPED"),
         /** The job waits at the worker's node. */
-        HELD,
+        HELD("HELD"),
         /** The job and all before it were written to the connection; its timeout starts. */
-        SENT,
+        SENT("SENT"),
         /** The job was never sent. */
-        RETURNED,
+        RETURNED("RETURNED"),
         /** The worker left with only this job. */
-        FAILED,
+        FAILED("FAILED"),
         /** The worker left with this job and others. */
-        SUSPECTED,
+        SUSPECTED("SUSPECTED"),
         /** The worker takes no new jobs. */
-        DRAINING,
+        DRAINING("DRAINING"),
         /** The connection has room again after a recall. */
-        READY,
+        READY("READY"),
         /** The worker may now be allowed to receive the jobs that it skipped. */
-        PERMISSIONS_CHANGED
+        PERMISSIONS_CHANGED("PERMISSIONS_CHANGED");
+
+        private final String wireName;
+
+        Kind(String wireName) {
+            this.wireName = wireName;
+        }
     }
 
     public Packet encode() {
@@ -61,7 +67,7 @@ public record JobReport(Kind kind, int packetId, String detail) {
                             ReasonCode.QUOTA_EXCEEDED,
                             null,
                             UserProperties.of(RETRY_AFTER, detail));
-            default -> new Pubrec(packetId, ReasonCode.SUCCESS, kind.name(), UserProperties.NONE);
+            default -> new Pubrec(packetId, ReasonCode.SUCCESS, kind.wireName, UserProperties.NONE);
         };
     }
 
@@ -72,7 +78,7 @@ public record JobReport(Kind kind, int packetId, String detail) {
         }
         if (packet instanceof Pubrec report) {
             for (Kind kind : Kind.values()) {
-                if (kind.name().equals(report.reasonString())) {
+                if (kind.wireName.equals(report.reasonString())) {
                     return new JobReport(kind, report.packetId(), "");
                 }
             }
