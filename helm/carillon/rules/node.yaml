@@ -167,6 +167,7 @@ groups:
           sum by (job) (
             increase(carillon_connects_total{outcome="refused"}[10m])
             - ignoring (outcome) increase(carillon_connects_unavailable_total[10m])
+            + ignoring (outcome) increase(carillon_proxy_refusals_total[10m])
             + ignoring (outcome) increase(carillon_tls_failures_total[10m])) >= 50
           > 9 * sum by (job) (increase(carillon_connects_total{outcome="accepted"}[10m]))
         for: 10m
@@ -174,7 +175,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} rejects over 90 % of connection attempts"
-          description: "{{ $value | printf `%.0f` }} logins and TLS handshakes failed in ten minutes."
+          description: "{{ $value | printf `%.0f` }} logins, TLS handshakes and PROXY headers failed in ten minutes."
           panel: Failures / Failed logins
           runbook: >-
             The log names the clients and causes. Check recent changes to users, bans, certificates and the tokens'
@@ -240,6 +241,28 @@ groups:
           description: "A certificate or CA {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}. TLS handshakes fail after its expiry."
           panel: Failures / Time to expiry
           runbook: "carillon_tls_expiry_timestamp_seconds shows which one. Replace its files; the node reloads them."
+
+      - alert: CarillonCrlExpiring
+        expr: |-
+          min by (job, listener) (
+            carillon_crl_expiry_timestamp_seconds and carillon_crl_renewal_timestamp_seconds < time()) - time() >= 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A revocation list of listener {{ $labels.listener }} expires soon"
+          description: "In {{ $value | humanizeDuration }}, the listener starts to reject all clients of that CA."
+          panel: Failures / Time to expiry
+          runbook: "Replace the file in tls.clientCrl on every node, and check the job that renews it."
+
+      - alert: CarillonCrlExpired
+        expr: time() - min by (job, listener) (carillon_crl_expiry_timestamp_seconds) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A revocation list of listener {{ $labels.listener }} has expired"
+          description: "It expired {{ $value | humanizeDuration }} ago. The listener rejects all clients of that CA."
+          panel: Failures / Time to expiry
+          runbook: "Replace the file in tls.clientCrl; carillon_crl_expiry_timestamp_seconds shows on which nodes."
 
       - alert: CarillonApiTokenExpiring
         expr: min by (job) (carillon_api_token_expiry_timestamp_seconds > 0) - time() < 7 * 86400

@@ -21,6 +21,7 @@ rows:
           rejected: sum(rate(carillon_connects_total{$on,outcome="refused"}[$__rate_interval]))
           unavailable: sum(rate(carillon_connects_unavailable_total{$on}[$__rate_interval]))
           TLS: sum(rate(carillon_tls_failures_total{$on}[$__rate_interval]))
+          PROXY header: sum(rate(carillon_proxy_refusals_total{$on}[$__rate_interval]))
           session limit: sum(rate(carillon_sessions_refused_total{$on}[$__rate_interval]))
   - title: Messages are lost
     panels:
@@ -89,10 +90,11 @@ rows:
   - title: Something expires
     panels:
       - timeseries: Time to expiry
-        help: The first certificate, long-lived API token and cached signing keys to expire.
+        help: The first certificate, revocation list, long-lived API token and cached signing keys to expire.
         unit: s
         queries:
           certificate: min(carillon_certificate_expiry_timestamp_seconds{$on}) - time()
+          revocation list: min(carillon_crl_expiry_timestamp_seconds{$on}) - time()
           API token: min(carillon_api_token_expiry_timestamp_seconds{$on} > 0) - time()
           signing keys: 86400 - max(carillon_identity_provider_keys_age_seconds{$on})
       - timeseries: Backup age

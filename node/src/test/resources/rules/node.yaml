@@ -145,6 +145,25 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonCertificateEnds", alertstate="firing", node="soon", severity="warning"}', value: 1}
 
+  - name: a load balancer that sends no PROXY header
+    interval: 1m
+    input_series:
+      - series: carillon_proxy_refusals_total{job="c"}
+        values: 0+20x30
+      - series: carillon_tls_failures_total{job="c"}
+        values: 0x30
+      - series: carillon_connects_unavailable_total{job="c"}
+        values: 0x30
+      - series: carillon_connects_total{job="c", outcome="refused"}
+        values: 0x30
+      - series: carillon_connects_total{job="c", outcome="accepted"}
+        values: 0x30
+    promql_expr_test:
+      - eval_time: 20m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonLoginsRejected", alertstate="firing", job="c", severity="warning"}', value: 1}
+
   - name: a clock that is wrong
     interval: 1m
     input_series:

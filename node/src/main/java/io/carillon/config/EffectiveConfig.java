@@ -4,6 +4,7 @@ import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.node.ClientClassConfig;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Section;
@@ -54,6 +55,9 @@ public final class EffectiveConfig {
             ClientClassConfig.SECTION
                     .keys()
                     .forEach(key -> entry(yaml, key, key.path(each.name())));
+        }
+        for (String queue : config.workQueues().keySet()) {
+            WorkQueueConfig.SECTION.keys().forEach(key -> entry(yaml, key, key.path(queue)));
         }
         for (String bridge : config.bridges().keySet()) {
             for (Key<?> key : BridgeKeys.SECTION.keys()) {

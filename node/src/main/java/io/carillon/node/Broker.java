@@ -46,6 +46,7 @@ import io.carillon.node.guard.OverloadGuard;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.Canary;
 import io.carillon.node.telemetry.CanaryMetrics;
+import io.carillon.node.telemetry.CertificateMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.LoopWatch;
 import io.carillon.node.telemetry.ProviderMetrics;
@@ -320,6 +321,7 @@ public final class Broker implements AutoCloseable {
                                 listenCounts));
         opened.set(open);
         certificates.include(open);
+        telemetry.show(List.of(CertificateMetrics.revocationLists(certificates::revocationLists)));
         telemetry.ready(certificates::expiries);
         parts.add(
                 "readiness",

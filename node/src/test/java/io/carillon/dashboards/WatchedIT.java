@@ -54,7 +54,7 @@ final class WatchedIT {
 
     /** Features that these nodes don't use; AlertDrillsIT covers their alerts and panels. */
     private static final Pattern UNUSED =
-            Pattern.compile("carillon_(certificate|api_token|identity_provider|bridge)_");
+            Pattern.compile("carillon_(certificate|crl|api_token|identity_provider|bridge)_");
 
     /** With an idle sink and work queue, so that their series exist. */
     @RegisterExtension

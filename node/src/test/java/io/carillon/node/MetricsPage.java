@@ -81,6 +81,7 @@ final class MetricsPage {
                         Stream.empty(),
                         () -> new LogStats(new Durations(), 0, 0),
                         loopDelays));
+        tables.add(CertificateMetrics.revocationLists(() -> Collections.singletonMap(ANY, null)));
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
         tables.addAll(
                 CanaryMetrics.tables(() -> Collections.singletonMap(ANY, null), new Durations()));

@@ -79,7 +79,11 @@ final class ConnectionWarnings {
     private static Signal rejected() {
         return metric("carillon_connects_total", "outcome", "refused")
                 .plus(metric("carillon_tls_failures_total"))
+                .plus(metric("carillon_proxy_refusals_total"))
                 .as("")
+                .join(
+                        metric("carillon_connects_unavailable_total").as(""),
+                        (all, unavailable) -> all - unavailable)
                 .increase(ofMinutes(10));
     }
 }

@@ -20,6 +20,21 @@ final class ResourceWarnings {
                                 .dueWithin(ofDays(14)),
                         "The certificate of {subject} is valid only until {time}.",
                         "Replace its files; the node reloads them."),
+                warning(
+                        "CarillonCrlExpiring",
+                        metric("carillon_crl_expiry_timestamp_seconds", "listener")
+                                .upcoming()
+                                .and(
+                                        metric("carillon_crl_renewal_timestamp_seconds", "listener")
+                                                .dueWithin(ofDays(0))),
+                        "A revocation list of listener {subject} is valid only until {time}.",
+                        "Replace the file in tls.clientCrl; the node reloads it."),
+                critical(
+                        "CarillonCrlExpired",
+                        metric("carillon_crl_expiry_timestamp_seconds", "listener")
+                                .dueWithin(ofDays(0)),
+                        "A revocation list of listener {subject} expired at {time}, so the clients of its CA are rejected.",
+                        "Replace the file in tls.clientCrl; the node reloads it."),
                 critical(
                         "CarillonSigningKeysExpiring",
                         metric("carillon_identity_provider_keys_age_seconds", "provider")

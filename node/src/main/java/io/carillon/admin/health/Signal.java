@@ -101,6 +101,11 @@ interface Signal {
                 above(0).below((double) (reading.epochSeconds() + time.toSeconds())).read(reading);
     }
 
+    /** Unix times that are not past. */
+    default Signal upcoming() {
+        return reading -> where(time -> time >= (double) reading.epochSeconds()).read(reading);
+    }
+
     /** How much a counter has grown within the window. */
     default Signal increase(Duration window) {
         return new Change(this, window, true);

@@ -10,6 +10,7 @@ import io.carillon.net.listen.limit.AcceptGuard;
 import io.carillon.net.listen.limit.AddressRate;
 import io.carillon.net.listen.limit.Admission;
 import io.carillon.net.listen.proxy.ProxyGate;
+import io.carillon.net.listen.tls.CrlValidity;
 import io.carillon.net.listen.tls.DtlsContexts;
 import io.carillon.net.listen.tls.DtlsGate;
 import io.carillon.net.listen.tls.TlsContext;
@@ -117,6 +118,16 @@ public final class Listeners implements AutoCloseable {
     /** The listeners, in their order. */
     public List<BoundListener> bound() {
         return List.copyOf(bound);
+    }
+
+    /** The validity of the revocation lists in use, by listener name. */
+    public Map<String, CrlValidity> revocationLists() {
+        Map<String, CrlValidity> all = new HashMap<>();
+        for (TlsContext each : contexts) {
+            CrlValidity.of(each.material().revoked())
+                    .ifPresent(validity -> all.put(each.listener(), validity));
+        }
+        return all;
     }
 
     /** The certificates in use, by listener name. */

@@ -3,6 +3,7 @@ package io.carillon.node.certificate;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.Listeners.Reloaded;
+import io.carillon.net.listen.tls.CrlValidity;
 import io.carillon.pem.LoadedCertificates;
 import io.carillon.watch.FileWatch;
 import io.carillon.watch.Reloadable;
@@ -89,6 +90,12 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
         }
         endpoints.forEach(each -> all.put(each.name, each.loaded));
         return all;
+    }
+
+    /** By listener name. Does not block. */
+    public Map<String, CrlValidity> revocationLists() {
+        Listeners open = listeners;
+        return open == null ? Map.of() : open.revocationLists();
     }
 
     /** The expiry of each endpoint's chain, and of its CAs under NAME.ca. Does not block. */

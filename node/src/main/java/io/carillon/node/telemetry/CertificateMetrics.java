@@ -3,13 +3,28 @@ package io.carillon.node.telemetry;
 import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
+import io.carillon.net.listen.tls.CrlValidity;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** When each certificate of the node expires. */
+/** When each certificate and revocation list of the node expires. */
 public final class CertificateMetrics {
     private CertificateMetrics() {}
+
+    public static Table revocationLists(Supplier<Map<String, CrlValidity>> listeners) {
+        return new MeterTable<>("listener", listeners)
+                .with(
+                        Metric.Kind.GAUGE,
+                        "crl.expiry.timestamp.seconds",
+                        "Earliest next update of the listener's revocation lists, in Unix time",
+                        each -> each.expiry().getEpochSecond())
+                .with(
+                        Metric.Kind.GAUGE,
+                        "crl.renewal.timestamp.seconds",
+                        "When a revocation list has a tenth of its lifetime left, at most 14 days, in Unix time",
+                        each -> each.renewal().getEpochSecond());
+    }
 
     public static Table table(Supplier<Map<String, Instant>> expiries) {
         return new MeterTable<>("certificate", expiries)

@@ -55,6 +55,9 @@ final class DoctorIT {
                                 // The node's own metrics port, which accepts no messages.
                                 "sinks.hook.http.url=http://<host>:9464/" + SECRET,
                                 "sinks.hook.http.headers=X-Key=" + SECRET,
+                                "sinks.hook.http.body={\"api_key\": \"" + SECRET + "\"}",
+                                "sinks.hook.user=" + SECRET,
+                                "workQueues.jobs.filter=jobs/#",
                                 "sinks.hook.password=" + SECRET));
         node.launch();
         ctl = new Carillonctl(node.awaitReady().adminAddress(), folder);
@@ -127,6 +130,7 @@ final class DoctorIT {
         for (String part :
                 List.of(
                         "AnonymousAccess",
+                        "jobs/#",
                         "maxMessages: 100",
                         "carillon_canary_probes_total",
                         "shard-0")) {

@@ -31,6 +31,10 @@ final class WarningRulesTest {
                     ConnectionsRefused | sessions_refused_total=0+1
                     LoginsFailing | connects_unavailable_total=0+3
                     LoginsRejected | connects_total:outcome:refused=0+20 connects_total:outcome:accepted=0+1
+                    LoginsRejected | proxy_refusals_total=0+20
+                    LoginsFailing | connects_unavailable_total=0+20 connects_total:outcome:refused=0+20
+                    CrlExpiring | crl_renewal_timestamp_seconds:listener:a=60 crl_expiry_timestamp_seconds:listener:a=9000
+                    CrlExpired | crl_expiry_timestamp_seconds:listener:a=90 crl_renewal_timestamp_seconds:listener:a=60
                     IdentityProviderDown | identity_provider_up:provider:clients=0
                     MetadataStale | metadata_stale_shards=1
                     MessagesDropped | queue_left_total:outcome:dropped-disk-budget=0+1

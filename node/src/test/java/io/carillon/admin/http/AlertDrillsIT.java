@@ -19,8 +19,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -244,7 +248,39 @@ final class AlertDrillsIT extends AccessFixture {
         drill.hold(2).quiet(2).verify(folder);
     }
 
-    private void writeCertificate(int days) throws Exception {
+    @Test
+    void aDailyRevocationListIsNotRenewed() throws Exception {
+        X509Bundle ca = writeCertificate(90);
+        writeCrl(ca, 1);
+        start(
+                "listeners.tls.type=mqtts",
+                "listeners.tls.bind=127.0.0.1:0",
+                "listeners.tls.tls.certificate=" + folder.resolve("server.pem"),
+                "listeners.tls.tls.privateKey=" + folder.resolve("server.key"),
+                "listeners.tls.tls.clientAuth=required",
+                "listeners.tls.tls.clientCa=" + folder.resolve("server.pem"),
+                "listeners.tls.tls.clientCrl=" + folder.resolve("ca.crl"));
+        drill.skip(Duration.ofHours(21)).hold(2).quiet(2);
+        drill.skip(Duration.ofHours(1)).hold(5).fired(5, "CrlExpiring");
+        drill.skip(Duration.ofHours(3)).hold(5).fired(5, "CrlExpired");
+        writeCrl(ca, 2);
+        command("", "cert reload");
+        drill.hold(2).quiet(2).verify(folder);
+    }
+
+    private void writeCrl(X509Bundle ca, int days) throws Exception {
+        Instant now = Instant.now();
+        var signer =
+                new JcaContentSignerBuilder("SHA256withECDSA").build(ca.getKeyPair().getPrivate());
+        try (var pem = new JcaPEMWriter(Files.newBufferedWriter(folder.resolve("ca.crl")))) {
+            pem.writeObject(
+                    new JcaX509v2CRLBuilder(ca.getCertificate(), Date.from(now))
+                            .setNextUpdate(Date.from(now.plus(Duration.ofDays(days))))
+                            .build(signer));
+        }
+    }
+
+    private X509Bundle writeCertificate(int days) throws Exception {
         X509Bundle bundle =
                 new CertificateBuilder()
                         .ecp256()
@@ -254,6 +290,7 @@ final class AlertDrillsIT extends AccessFixture {
                         .buildSelfSigned();
         Files.writeString(folder.resolve("server.pem"), bundle.getCertificatePEM());
         Files.writeString(folder.resolve("server.key"), bundle.getPrivateKeyPEM());
+        return bundle;
     }
 
     private boolean publishes(String topic) throws IOException {

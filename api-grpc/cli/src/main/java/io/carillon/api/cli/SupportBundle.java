@@ -39,9 +39,13 @@ import java.util.zip.ZipOutputStream;
  * target's error can quote a payload.
  */
 final class SupportBundle {
-    /** Nodes mask secrets, but a webhook's path or a custom header can be a credential too. */
+    /**
+     * Nodes mask secrets, but a URL, header, template or remote user name can hold a credential
+     * too.
+     */
     private static final Pattern FREE_FORM =
-            Pattern.compile("(?imd)^( *#?(?:\\w*url|headers|properties): ).+$");
+            Pattern.compile(
+                    "(?imd)^( *#?(?:\\w*url|headers|properties|body|key|value|columns|user|userName): ).+$");
 
     private static final Pattern URL = Pattern.compile("://[^\\s\"'\\\\]+");
 
