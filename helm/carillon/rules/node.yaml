@@ -53,6 +53,7 @@ groups:
         expr: |-
           carillon_ready == 0
           unless on (job, node) carillon_cluster_majority == 0
+          unless on (job, node) (carillon_cluster_drained == 1 and on (job) carillon_ready == 1)
           unless on (job, node) carillon_store_failed == 1
         for: 5m
         labels:
@@ -64,6 +65,17 @@ groups:
           runbook: >-
             `curl http://NODE:9464/health/ready` reports the cause. Resume a drained node with `carillonctl node
             resume`. "may be stopped for good": the node has been decommissioned; stop it.
+
+      - alert: CarillonNodeDrained
+        expr: carillon_cluster_drained == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} is still drained"
+          description: "It has accepted no clients for over an hour."
+          panel: Failures / Node state
+          runbook: "After the maintenance, run `carillonctl node resume`."
 
       - alert: CarillonLoopsLate
         expr: >-
@@ -188,7 +200,7 @@ groups:
           severity: warning
         annotations:
           summary: "The identity provider ({{ $labels.provider }}) is unreachable"
-          description: "Requests from {{ $value }} nodes fail. Only tokens with a cached signing key or introspection result are accepted."
+          description: "Requests from {{ $value }} nodes fail. It can authenticate clients only from cached keys and responses."
           panel: Failures / Identity providers
           runbook: "The log gives the URL and the error. Check the provider, DNS, egress rules and the provider's CA."
 

@@ -34,6 +34,25 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonNodeNotReady", alertstate="firing", node="a", severity="critical"}', value: 1}
 
+  - name: a drain pages only if no other node is ready
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_drained{job="c", node="a"}
+        values: 1x90
+      - series: carillon_ready{job="c", node="a"}
+        values: 0x90
+      - series: carillon_ready{job="c", node="b"}
+        values: 1x60
+    promql_expr_test:
+      - eval_time: 50m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 80m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNodeDrained", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonNodeNotReady", alertstate="firing", job="c", node="a", severity="critical"}', value: 1}
+
   - name: a node that is overloaded for long
     interval: 1m
     input_series:

@@ -332,6 +332,7 @@ public enum Metric {
             "canary.shards.failing",
             "Shards whose last canary probe from this node failed; only with canary.enabled"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
+    CLUSTER_DRAINED(GAUGE, "cluster.drained", "1 while this node is drained"),
     CLUSTER_SLOW(
             GAUGE,
             "cluster.slow",

@@ -239,7 +239,7 @@ public final class Broker implements AutoCloseable {
                                     deployment::logStats,
                                     loops::delays))
                     .show(List.of(LoginMetrics.table(core.access().logins())))
-                    .show(ProviderMetrics.tables(core.access().providers()::statuses))
+                    .show(ProviderMetrics.tables(core.access()::providerStatuses))
                     .show(List.of(BridgeMetrics.table(bridges::states)))
                     .show(List.of(SinkMetrics.table(sinks::statuses)))
                     .show(

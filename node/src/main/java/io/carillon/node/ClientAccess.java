@@ -17,6 +17,7 @@ import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.GrantedTopics;
 import io.carillon.auth.Identity;
 import io.carillon.auth.ListenerLogins;
+import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.TrustedUserNames;
 import io.carillon.auth.acl.AclException;
 import io.carillon.auth.acl.AclFile;
@@ -292,6 +293,15 @@ final class ClientAccess implements Reloadable, AutoCloseable {
 
     IdentityProviders providers() {
         return providers;
+    }
+
+    /** The identity providers and the webhook, by the label that the metrics use. */
+    Map<String, ProviderStatus> providerStatuses() {
+        Map<String, ProviderStatus> all = new HashMap<>(providers.statuses());
+        if (webhook.orElse(null) instanceof WebhookCheck check) {
+            all.put("webhook", check.status());
+        }
+        return all;
     }
 
     /** Whether a user name is banned or revoked. */

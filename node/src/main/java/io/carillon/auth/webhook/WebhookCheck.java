@@ -6,6 +6,7 @@ import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
+import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.remote.AnswerCache;
 import io.carillon.auth.remote.CallLimiter;
 import io.carillon.auth.remote.RemoteService;
@@ -36,6 +37,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     private final FailedAttempts failures;
     private final RemoteService service;
     private volatile String[] header;
+    private volatile @Nullable String lastFailure;
     private final CallLimiter turns;
     private final AnswerCache<Answer> answers;
 
@@ -112,6 +114,10 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                 () -> answer.accept(silence("too many pending requests")));
     }
 
+    public ProviderStatus status() {
+        return new ProviderStatus(lastFailure, null);
+    }
+
     private static LoginAttempt attempt(Login login) {
         String user = login.userName();
         return LoginAttempt.of(login, user == null ? "" : user, login.password());
@@ -128,6 +134,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
         }
         try {
             Answer answer = Answer.parse(text);
+            lastFailure = null;
             answers.keep(hash, answer);
             switch (answer.result()) {
                 case ALLOW -> failures.succeeded(attempt);
@@ -141,6 +148,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     }
 
     private Optional<AuthResult.Final> silence(String cause) {
+        lastFailure = cause;
         LOG.warn("no response from {}: {}", service, cause);
         return switch (config.silence()) {
             // Not its credentials' fault: it may come back with them.

@@ -78,6 +78,7 @@ public final class ClusterMetrics {
                 .read(Metric.CLUSTER_NODES_EXPECTED, ofMembers(Members::size))
                 .read(Metric.CLUSTER_MAJORITY, ofMembers(each -> each.hasMajority() ? 1 : 0))
                 .read(Metric.CLUSTER_READY, this::ready)
+                .read(Metric.CLUSTER_DRAINED, () -> of(monitor, each -> each.isDrained() ? 1 : 0))
                 .read(Metric.CLUSTER_SLOW, () -> of(health, each -> each.own().slow() ? 1 : 0))
                 .read(Metric.CLUSTER_REFUSALS, links::refusals)
                 .read(Metric.SHARDS_HELD, () -> log.replicas().size())

@@ -62,7 +62,7 @@ final class ReadinessMonitor {
     private boolean settled;
 
     /** How many clients go at a look since this node is drained; 0 if it is not. */
-    private int drainedAtOnce;
+    private volatile int drainedAtOnce;
 
     private long drainedLooks;
 

@@ -16,6 +16,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,6 +62,33 @@ final class AlertDrillsIT extends AccessFixture {
                     .repeat(3, () -> assertEquals(ReasonCode.SUCCESS, login("", token)))
                     .quiet(3)
                     .verify(folder);
+        }
+    }
+
+    @Test
+    void theWebhookIsDownWhileLoginsAreRare() throws Exception {
+        AtomicInteger status = new AtomicInteger(503);
+        byte[] allow = "{\"result\": \"allow\"}".getBytes(StandardCharsets.UTF_8);
+        HttpServer webhook =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(status.get(), allow.length);
+                    exchange.getResponseBody().write(allow);
+                    exchange.close();
+                });
+        webhook.start();
+        try {
+            start("auth.http.url=http://127.0.0.1:" + webhook.getAddress().getPort());
+            drill.hold(6).quiet(6);
+            assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("ann", "secret"));
+            drill.hold(20).fired(14, "IdentityProviderDown");
+            status.set(200);
+            assertEquals(ReasonCode.SUCCESS, login("ann", "secret"));
+            drill.hold(2).quiet(2).verify(folder);
+        } finally {
+            webhook.stop(0);
         }
     }
 
