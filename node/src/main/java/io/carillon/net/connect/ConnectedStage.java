@@ -445,7 +445,7 @@ public final class ConnectedStage implements Stage {
         DisconnectReason why =
                 sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
         if (session instanceof TransientLink here) {
-            here.leaveWorkQueues(why);
+            here.leaveWorkQueues(why, keepAliveSeconds());
         }
         boolean presence = broker.features().shards().presence().getAsBoolean();
         // The shard's node may learn of a revocation later than this one.

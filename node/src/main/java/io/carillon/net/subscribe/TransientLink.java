@@ -122,9 +122,9 @@ public final class TransientLink implements SessionLink {
     }
 
     /** Called before {@link #ended}. */
-    public void leaveWorkQueues(DisconnectReason reason) {
+    public void leaveWorkQueues(DisconnectReason reason, int keepAliveSeconds) {
         if (subscriptions != null) {
-            subscriptions.ended(reason);
+            subscriptions.ended(reason, keepAliveSeconds);
         }
     }
 

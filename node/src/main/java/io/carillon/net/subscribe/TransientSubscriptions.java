@@ -165,10 +165,10 @@ final class TransientSubscriptions {
     }
 
     /** The connection is closed. */
-    void ended(DisconnectReason reason) {
+    void ended(DisconnectReason reason, int keepAliveSeconds) {
         if (workers != null) {
-            workers.values().forEach(link -> link.ended(reason));
-            draining.forEach(link -> link.ended(reason));
+            workers.values().forEach(link -> link.ended(reason, keepAliveSeconds));
+            draining.forEach(link -> link.ended(reason, keepAliveSeconds));
         }
     }
 

@@ -74,6 +74,7 @@ final class WorkerLink implements ClientChannel {
         private final boolean suspect;
         private @Nullable Message message;
         private boolean held;
+        private long sentMillis;
 
         Job(Publish packet) {
             this.packetId = packet.packetId();
@@ -102,6 +103,7 @@ final class WorkerLink implements ClientChannel {
                 report(Kind.SENT, packetId);
             }
             if (obstacle == null) {
+                sentMillis = broker.clock().millis();
                 open.add(this);
                 feed.opened(this);
             } else if (obstacle == DropListener.Cause.NOT_ALLOWED && !mayStay()) {
@@ -288,13 +290,18 @@ final class WorkerLink implements ClientChannel {
     }
 
     /** The connection has closed. Its open jobs have failed, unless none can be the cause. */
-    void ended(DisconnectReason reason) {
+    void ended(DisconnectReason reason, int keepAliveSeconds) {
         boolean failed =
                 switch (reason) {
                     case NORMAL -> !draining;
                     case CONNECTION_LOST, KEEP_ALIVE_TIMEOUT, TAKEN_OVER, ERROR -> true;
                     case ADMINISTRATIVE_ACTION, NOT_AUTHORIZED, SERVER_SHUTDOWN, NODE_LOST -> false;
                 };
+        if (reason == DisconnectReason.KEEP_ALIVE_TIMEOUT) {
+            // Its ping was due half a keep-alive ago, so later jobs went to a dead worker.
+            long pingDueMillis = broker.clock().millis() - keepAliveSeconds * 500L;
+            open.removeIf(job -> job.sentMillis > pingDueMillis);
+        }
         if (failed) {
             open.forEach(
                     job -> report(feed.open() == 1 ? Kind.FAILED : Kind.SUSPECTED, job.packetId));

@@ -5,10 +5,13 @@ import io.carillon.record.JobFailures;
 import java.util.regex.Pattern;
 
 /** Decides whether and when a failed job is delivered again. */
-record RetryPolicy(WorkQueueConfig config, long nowMillis) {
+record RetryPolicy(WorkQueueConfig config, long nowMillis, boolean otherWorkers) {
     private static final Pattern SECONDS = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
     private static final long LATER_MILLIS = 1_000;
     private static final long LATER_MILLIS_MAX = 86_400_000;
+
+    /** Otherwise workers that are killed together use up a good job's deliveries, one each. */
+    private static final long REPEATED_CRASH_PAUSE_MILLIS = 500;
 
     /** No other worker may get it [MQTT-4.8.2-6]. */
     static JobFailures rejected(Job job, String reason) {
@@ -32,9 +35,10 @@ record RetryPolicy(WorkQueueConfig config, long nowMillis) {
 
     /** A job that shared its worker with others may be innocent, so it gets another delivery. */
     JobFailures abandoned(Job job, boolean alone, String cause) {
+        long pause = otherWorkers && job.failures.suspect() ? REPEATED_CRASH_PAUSE_MILLIS : 0;
         return alone && isLastDelivery(job)
                 ? exhausted(job, cause)
-                : retry(job, backoff(job, config.retry().delayMillis()), true);
+                : retry(job, Math.max(pause, backoff(job, config.retry().delayMillis())), true);
     }
 
     private boolean isLastDelivery(Job job) {

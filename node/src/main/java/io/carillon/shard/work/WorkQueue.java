@@ -135,9 +135,9 @@ final class WorkQueue implements JobDispatcher {
                 jobs.finish(job);
             }
             case REJECTED -> fail(job, RetryPolicy.rejected(job, report.detail()));
-            case LATER -> fail(job, retries().postponed(job, report.detail()));
-            case FAILED -> fail(job, retries().abandoned(job, true, WORKER_LEFT));
-            case SUSPECTED -> fail(job, retries().abandoned(job, false, WORKER_LEFT));
+            case LATER -> fail(job, retries(worker).postponed(job, report.detail()));
+            case FAILED -> fail(job, retries(worker).abandoned(job, true, WORKER_LEFT));
+            case SUSPECTED -> fail(job, retries(worker).abandoned(job, false, WORKER_LEFT));
             case SKIPPED -> {
                 job.skip(worker);
                 requeue(job);
@@ -146,8 +146,11 @@ final class WorkQueue implements JobDispatcher {
         }
     }
 
-    private RetryPolicy retries() {
-        return new RetryPolicy(spec.config(), shard.now());
+    private RetryPolicy retries(Worker failed) {
+        return new RetryPolicy(
+                spec.config(),
+                shard.now(),
+                workers.all().stream().anyMatch(each -> !each.equals(failed)));
     }
 
     private void fail(Job job, JobFailures failures) {
@@ -169,7 +172,9 @@ final class WorkQueue implements JobDispatcher {
             if (failure == null || held.contains(job)) {
                 requeue(job);
             } else {
-                fail(job, retries().abandoned(job, worker.load() - held.size() == 1, failure));
+                fail(
+                        job,
+                        retries(worker).abandoned(job, worker.load() - held.size() == 1, failure));
             }
         }
     }

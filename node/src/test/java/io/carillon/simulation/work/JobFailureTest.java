@@ -112,6 +112,38 @@ class JobFailureTest {
     }
 
     @Test
+    void workersThatEndTogetherDoNotUseUpTheDeliveries() {
+        bench.start(false);
+        List<SimWorker> doomed = bench.workers(20, SimWorker.FOREVER);
+        bench.run(100);
+        bench.publish(1);
+        for (SimWorker worker : doomed) {
+            bench.run(50);
+            worker.quit();
+        }
+        assertEquals(List.of(), bench.deadLetters());
+        bench.worker();
+        bench.awaitFinished(1);
+    }
+
+    @Test
+    void aJobThatIsSentAfterAMissedPingHasNotFailed() {
+        bench.start(false);
+        for (int i = 0; i < 12; i++) {
+            SimWorker silent = bench.worker().taking(SimWorker.FOREVER);
+            silent.keepAliveSeconds = 20;
+            silent.restarts = false;
+            bench.run(1_000);
+        }
+        bench.publish(1);
+        bench.await(() -> bench.workers.getLast().disconnect == ReasonCode.KEEP_ALIVE_TIMEOUT);
+        assertEquals(List.of(), bench.deadLetters());
+        SimWorker healthy = bench.worker();
+        bench.awaitFinished(1);
+        assertEquals(List.of(2), healthy.counts());
+    }
+
+    @Test
     void theLossOfAWorkersNodeIsNoFailureOfItsJob() {
         bench.deliveries = 1;
         bench.start(true);

@@ -35,6 +35,8 @@ final class SimWorker {
     List<String> queues = List.of("q");
     int receiveMaximum = 64;
     int packetBytesMax = Integer.MAX_VALUE;
+    int keepAliveSeconds; // it never pings
+    boolean restarts = true;
     boolean concurrent;
     IntPredicate poison = _ -> false;
     IntFunction<Puback> answer = Puback::new;
@@ -116,7 +118,16 @@ final class SimWorker {
                             null,
                             null,
                             UserProperties.NONE);
-            wire.send(new Connect(MqttVersion.V5, id, true, 0, null, null, null, properties));
+            wire.send(
+                    new Connect(
+                            MqttVersion.V5,
+                            id,
+                            true,
+                            keepAliveSeconds,
+                            null,
+                            null,
+                            null,
+                            properties));
         }
     }
 
@@ -180,6 +191,7 @@ final class SimWorker {
     private void close() {
         if (wire != null) {
             wire.close();
+            stopping |= !restarts;
         }
         wire = null;
         open.clear();
