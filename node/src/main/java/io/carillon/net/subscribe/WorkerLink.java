@@ -197,9 +197,9 @@ final class WorkerLink implements ClientChannel {
     private WorkQueueConfig config() {
         DeclaredQueues declared = broker.features().shards().workQueues();
         List<WorkQueueSpec> current = declared.all();
-        if (!current.equals(declarations)
-                && declared.joinedBy(subscription.filter()) instanceof WorkQueueSpec queue) {
-            config = queue.config();
+        if (!current.equals(declarations)) {
+            WorkQueueSpec queue = declared.joinedBy(subscription.filter());
+            config = queue == null ? config : queue.config();
         }
         declarations = current;
         return config;

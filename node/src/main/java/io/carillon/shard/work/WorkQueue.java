@@ -242,7 +242,11 @@ final class WorkQueue implements JobDispatcher {
 
     private void assignWaiting() {
         long now = shard.clock().earliestMillis();
-        while (burstBytes < BURST_BYTES && workers.next(jobs.backlog()) instanceof Worker worker) {
+        while (burstBytes < BURST_BYTES) {
+            Worker worker = workers.next(jobs.backlog());
+            if (worker == null) {
+                return;
+            }
             Job job = Objects.requireNonNull(jobs.backlog().next(worker));
             if (!jobs.dropIfObsolete(job, now)) {
                 worker.assign(job, messageOf(job));
