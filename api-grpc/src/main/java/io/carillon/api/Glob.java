@@ -17,6 +17,11 @@ public final class Glob implements Predicate<String> {
         return parts.length == 1 && !pattern.isEmpty();
     }
 
+    /** What every matching text starts with. */
+    public String prefix() {
+        return parts[0];
+    }
+
     @Override
     public boolean test(String text) {
         if (pattern.isEmpty()) {

@@ -55,6 +55,11 @@ public final class PageOf<T> {
         return things;
     }
 
+    /** True if neither this item nor a later one can change the page. */
+    public boolean endsBefore(T item) {
+        return more && first.comparator().compare(item, first.last()) > 0;
+    }
+
     /** True if there are more than {@link #things} gave. */
     public boolean hasMore() {
         return more;

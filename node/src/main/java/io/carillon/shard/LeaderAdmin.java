@@ -17,6 +17,7 @@ import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.QueuePage;
 import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.evict.EvictedScan;
 import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -133,15 +135,30 @@ public final class LeaderAdmin {
 
     /** The next clients of a scan; empty at its end. */
     public List<Brief> clients(Cursor cursor, int max) {
+        List<Brief> next = loadedClients(cursor, max);
+        return next.isEmpty()
+                ? evicted(cursor, max).stream().map(LeaderAdmin::brief).toList()
+                : next;
+    }
+
+    /** The same without evicted sessions. */
+    public List<Brief> loadedClients(Cursor cursor, int max) {
         Iterator<Client> clients = resume(cursor);
         List<Brief> next = new ArrayList<>(max);
         while (next.size() < max && clients.hasNext()) {
             next.add(brief(clients.next()));
         }
-        if (next.isEmpty()) {
-            evicted(cursor, max).forEach(row -> next.add(brief(row)));
-        }
         return next;
+    }
+
+    /** Empty if the client is unknown or its session is evicted. */
+    public Optional<Brief> loadedClient(String clientId) {
+        return Optional.ofNullable(shard.clients().get(clientId)).map(LeaderAdmin::brief);
+    }
+
+    /** The client IDs in the next slice of a search among evicted sessions. */
+    public List<String> advance(EvictedScan scan) {
+        return scan.advance(shard);
     }
 
     /** The non-empty queues among the next clients of a scan. */

@@ -12,11 +12,14 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.TestClient.Options;
 import io.carillon.shard.TestNode.TestReceipt;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.evict.EvictedScan;
+import io.carillon.shard.evict.EvictedScan.IdRange;
 import io.carillon.shard.store.Spaces;
 import io.carillon.topic.Match;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -245,6 +248,26 @@ class EvictionTest {
         TestClient other = TestClient.ask(node, "d0", Options.TRANSIENT.user("other"));
         node.run();
         assertEquals(ReasonCode.NOT_AUTHORIZED, other.channel.refused);
+    }
+
+    @Test
+    void aSearchReadsOnlyItsRangeOfClientIds() {
+        enroll(300);
+        Map.of(
+                        new IdRange("d1", true, ""), List.of("d1"),
+                        new IdRange("d1", false, "d2"), List.of(),
+                        new IdRange("d1", false, "d197x"), List.of("d198", "d199"),
+                        new IdRange("", false, "d97x"), List.of("d98", "d99"))
+                .forEach(
+                        (range, expected) -> {
+                            for (EvictedScan scan :
+                                    List.of(
+                                            EvictedScan.ofSessions(range, _ -> true, null),
+                                            EvictedScan.ofSubscribers(range, "all/+"))) {
+                                assertEquals(expected, admin(leader -> leader.advance(scan)));
+                                assertTrue(scan.isDone());
+                            }
+                        });
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.carillon.topic.SubscriptionIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +59,16 @@ final class ClientSearch {
         List<Integer> covered = led.now();
         if (!wanted.getSubscription().isEmpty()) {
             findSubscribers(wanted.getSubscription(), id -> offer(id, ids, after, page));
-        } else {
-            if (wanted.getState() != State.AWAY) {
-                findConnected(wanted, id -> offer(id, ids, after, page));
-            }
-            if (wanted.getState() != State.CONNECTED && !concernsConnections(wanted)) {
-                covered = findSessions(covered, wanted, id -> offer(id, ids, after, page));
-            }
+        } else if (wanted.getState() != State.AWAY) {
+            findConnected(wanted, id -> offer(id, ids, after, page));
+        }
+        if (wanted.getState() != State.CONNECTED && !concernsConnections(wanted)) {
+            covered =
+                    findSessions(
+                            covered,
+                            wanted,
+                            id -> offer(id, ids, after, page),
+                            new EvictedSearch(shards, wanted, page));
         }
         return ClientIds.newBuilder()
                 .addAllClientIds(page.things(String::length, AdminViews.PAGE_BYTES))
@@ -129,11 +133,14 @@ final class ClientSearch {
 
     /** Returns the shards that were gone through to their end. */
     private List<Integer> findSessions(
-            List<Integer> shards, ListClientsRequest wanted, Found found) {
+            List<Integer> shards, ListClientsRequest wanted, Found found, EvictedSearch evicted) {
         List<Integer> done = new ArrayList<>(shards.size());
         for (int shard : shards) {
             try {
-                findSessions(shard, wanted, found);
+                if (wanted.getSubscription().isEmpty()) {
+                    findLoaded(shard, wanted, found);
+                }
+                evicted.search(shard);
                 done.add(shard);
             } catch (Refused _) {
                 // Another node leads it now.
@@ -142,20 +149,27 @@ final class ClientSearch {
         return done;
     }
 
-    private void findSessions(int shard, ListClientsRequest wanted, Found found) throws Refused {
+    private void findLoaded(int shard, ListClientsRequest wanted, Found found) throws Refused {
         Glob users = new Glob(wanted.getUserName());
-        var cursor = new LeaderAdmin.Cursor();
-        List<Brief> next = Await.answer(shards.admin(shard, s -> s.clients(cursor, SLICE)));
-        while (!next.isEmpty()) {
-            for (Brief client : next) {
-                boolean state =
-                        wanted.getState() != State.AWAY
-                                || (!client.connected() && !client.kind().isInternal());
-                if (client.durable() && state && users.test(userName(client.userName()))) {
-                    found.add(client.clientId());
-                }
-            }
-            next = Await.answer(shards.admin(shard, s -> s.clients(cursor, SLICE)));
+        Consumer<Brief> check =
+                client -> {
+                    boolean state =
+                            wanted.getState() != State.AWAY
+                                    || (!client.connected() && !client.kind().isInternal());
+                    if (client.durable() && state && users.test(userName(client.userName()))) {
+                        found.add(client.clientId());
+                    }
+                };
+        String id = wanted.getClientId();
+        if (!new Glob(id).isExact()) {
+            var cursor = new LeaderAdmin.Cursor();
+            List<Brief> next;
+            do {
+                next = Await.answer(shards.admin(shard, s -> s.loadedClients(cursor, SLICE)));
+                next.forEach(check);
+            } while (!next.isEmpty());
+        } else if (shard == shards.number(id)) {
+            Await.answer(shards.admin(shard, s -> s.loadedClient(id))).ifPresent(check);
         }
     }
 

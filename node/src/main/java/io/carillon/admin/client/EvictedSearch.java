@@ -1,0 +1,51 @@
+package io.carillon.admin.client;
+
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Glob;
+import io.carillon.api.PageOf;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.ListClientsRequest;
+import io.carillon.shard.Shards;
+import io.carillon.shard.evict.EvictedScan;
+import java.util.List;
+
+/** Adds evicted sessions to a page of client IDs, and stops reading when the page is settled. */
+record EvictedSearch(Shards shards, ListClientsRequest wanted, PageOf<String> page) {
+    void search(int shard) throws Refused {
+        Glob ids = new Glob(wanted.getClientId());
+        if (ids.isExact() && shard != shards.number(wanted.getClientId())) {
+            return;
+        }
+        List<EvictedScan> scans = scans();
+        while (true) {
+            for (EvictedScan scan : scans) {
+                for (String id :
+                        Await.answer(shards.admin(shard, leader -> leader.advance(scan)))) {
+                    if (id.compareTo(wanted.getPageToken()) > 0 && ids.test(id)) {
+                        page.add(id);
+                    }
+                }
+                if (scan.isDone() || page.endsBefore(scan.lowestUnread())) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Each finds all matches. They take turns, because the data decides which is shorter. */
+    private List<EvictedScan> scans() {
+        Glob ids = new Glob(wanted.getClientId());
+        Glob users = new Glob(wanted.getUserName());
+        Glob filters = new Glob(wanted.getSubscription());
+        var range = new EvictedScan.IdRange(ids.prefix(), ids.isExact(), wanted.getPageToken());
+        if (wanted.getSubscription().isEmpty()) {
+            return List.of(EvictedScan.ofSessions(range, users, null));
+        }
+        if (filters.isExact()) {
+            return List.of(EvictedScan.ofSubscribers(range, wanted.getSubscription()));
+        }
+        return List.of(
+                EvictedScan.ofFilters(filters.prefix(), filters),
+                EvictedScan.ofSessions(range, users, filters));
+    }
+}
