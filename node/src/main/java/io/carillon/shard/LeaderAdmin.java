@@ -203,6 +203,12 @@ public final class LeaderAdmin {
         return sessions.evicted().store().subscriptions(filter, after, LOOKS_MAX);
     }
 
+    /** All subscriptions of a session; none unless it is evicted. */
+    public List<Subscription> evictedSubscriptionsOf(String clientId) {
+        SessionInfo info = sessions.evicted().describe(clientId, _ -> true, Integer.MAX_VALUE);
+        return info == null ? List.of() : info.subscriptions();
+    }
+
     /** The filters of evicted sessions that may match a topic. */
     public List<String> evictedFilters(Topic topic) {
         return shard.trie().summary().filters(topic, shard.deliveryLoop());
@@ -234,7 +240,7 @@ public final class LeaderAdmin {
     private @Nullable SessionInfo describe(String clientId, Predicate<Subscription> subscriptions) {
         Client client = shard.clients().get(clientId);
         if (client == null) {
-            return sessions.evicted().describe(clientId, subscriptions);
+            return sessions.evicted().describe(clientId, subscriptions, SUBSCRIPTIONS_MAX);
         }
         DurableSession session = client.session;
         SessionRow row = withWill(client.row());

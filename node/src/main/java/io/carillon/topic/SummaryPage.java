@@ -24,7 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SummaryPage {
     public static final int SESSIONS_MAX = 32;
-    private static final int SESSION_FILTERS_MAX = 100;
+
+    /** A session with more filters gets a page of its own, in the long form of feature level 3. */
+    public static final int SHORT_FILTERS_MAX = 100;
+
+    /** Keeps a page within the 65,535 characters of a route. */
+    private static final int SESSION_FILTERS_MAX = 10_000;
+
+    /**
+     * In place of a filter count: the count follows in two bytes, and a shape index has only one.
+     */
+    private static final int LONG_FORM = 0xFF;
+
+    private static final int SESSION_SHAPES_MAX = 256;
     private static final int FILTER_BYTES = 7;
 
     /** What the summary keeps of a filter. */
@@ -56,22 +68,40 @@ public final class SummaryPage {
                         .filter(Objects::nonNull)
                         .sorted(Comparator.comparingLong(Fingerprint::hash))
                         .toList();
-        return filters.size() == subscriptions.size() ? filters : null;
+        return filters.size() == subscriptions.size()
+                        && filters.stream().map(Fingerprint::shape).distinct().count()
+                                <= SESSION_SHAPES_MAX
+                ? filters
+                : null;
     }
 
     /** Encodes the sessions that have filters as pages of similar size, by their first session. */
     public static Map<Long, String> split(NavigableMap<Long, List<Fingerprint>> sessions) {
-        NavigableMap<Long, List<Fingerprint>> kept = new TreeMap<>(sessions);
-        kept.values().removeIf(List::isEmpty);
-        List<Long> numbers = List.copyOf(kept.keySet());
-        int count = Math.ceilDiv(numbers.size(), SESSIONS_MAX);
         Map<Long, String> pages = new TreeMap<>();
+        NavigableMap<Long, List<Fingerprint>> small = new TreeMap<>();
+        sessions.forEach(
+                (session, filters) -> {
+                    if (filters.size() > SHORT_FILTERS_MAX) {
+                        splitEvenly(small, pages); // pages must not overlap
+                        small.clear();
+                        pages.put(session, encode(new TreeMap<>(Map.of(session, filters))));
+                    } else if (!filters.isEmpty()) {
+                        small.put(session, filters);
+                    }
+                });
+        splitEvenly(small, pages);
+        return pages;
+    }
+
+    private static void splitEvenly(
+            NavigableMap<Long, List<Fingerprint>> sessions, Map<Long, String> pages) {
+        List<Long> numbers = List.copyOf(sessions.keySet());
+        int count = Math.ceilDiv(numbers.size(), SESSIONS_MAX);
         for (int i = 0; i < count; i++) {
             long first = numbers.get(i * numbers.size() / count);
             long last = numbers.get((i + 1) * numbers.size() / count - 1);
-            pages.put(first, encode(kept.subMap(first, true, last, true)));
+            pages.put(first, encode(sessions.subMap(first, true, last, true)));
         }
-        return pages;
     }
 
     private static String encode(SortedMap<Long, List<Fingerprint>> sessions) {
@@ -85,13 +115,22 @@ public final class SummaryPage {
         shapes.forEach(shape -> out.putLong(shape.bits()));
         sessions.forEach(
                 (session, filters) -> {
-                    out.putLong(session).put((byte) filters.size());
+                    boolean longForm = filters.size() > SHORT_FILTERS_MAX;
+                    out.putLong(session).put((byte) (longForm ? LONG_FORM : filters.size()));
+                    if (longForm) {
+                        out.putChar((char) filters.size());
+                    }
                     for (Fingerprint filter : filters) {
-                        out.putChar((char) shapes.indexOf(filter.shape()));
+                        int shape = shapes.indexOf(filter.shape());
+                        if (longForm) {
+                            out.put((byte) shape);
+                        } else {
+                            out.putChar((char) shape);
+                        }
                         out.put((byte) (filter.hash() >>> 32)).putInt((int) filter.hash());
                     }
                 });
-        return new String(out.array(), StandardCharsets.ISO_8859_1);
+        return new String(out.array(), 0, out.position(), StandardCharsets.ISO_8859_1);
     }
 
     /**
@@ -122,15 +161,18 @@ public final class SummaryPage {
         NavigableMap<Long, List<Fingerprint>> sessions = new TreeMap<>();
         while (in.hasRemaining()) {
             long session = in.getLong();
-            int count = Byte.toUnsignedInt(in.get());
+            int head = Byte.toUnsignedInt(in.get());
+            boolean longForm = head == LONG_FORM;
+            int count = longForm ? in.getChar() : head;
             if (!wanted.test(session)) {
-                in.position(in.position() + FILTER_BYTES * count);
+                in.position(in.position() + (longForm ? FILTER_BYTES - 1 : FILTER_BYTES) * count);
                 continue;
             }
             List<Fingerprint> filters = new ArrayList<>();
             sessions.put(session, filters);
             for (int left = count; left > 0; left--) {
-                FilterShape shape = shapes.get(in.getChar());
+                FilterShape shape =
+                        shapes.get(longForm ? Byte.toUnsignedInt(in.get()) : in.getChar());
                 long hash =
                         Byte.toUnsignedLong(in.get()) << 32 | Integer.toUnsignedLong(in.getInt());
                 filters.add(new Fingerprint(shape, hash));

@@ -11,7 +11,11 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.TestClient.Options;
 import io.carillon.shard.TestNode.TestReceipt;
+import io.carillon.shard.api.DeclaredQueues;
+import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.EvictedScan;
 import io.carillon.shard.evict.EvictedScan.IdRange;
 import io.carillon.shard.store.Spaces;
@@ -21,10 +25,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Offline sessions that live only on disk. */
 class EvictionTest {
@@ -240,6 +247,71 @@ class EvictionTest {
         node.advanceSeconds(10);
         assertEquals(1, node.metrics.wills.sum());
         assertEquals(1, node.metrics.sessionsEvicted.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 101, 255, 256, 10_000})
+    void aGatewayCostsAFewBytesPerFilter(int filters) {
+        TestClient.durable(node, "before").subscribeToOwn(1).leave();
+        TestClient.durable(node, "gateway").subscribeToOwn(filters).leave();
+        TestClient.durable(node, "after").subscribeToOwn(1).leave();
+        node.advanceSeconds(2);
+        node = node.crash();
+        assertEquals(filters + 2, node.metrics.subscriptionsEvicted.get());
+        assertTrue(
+                node.trie.routeBytes() < 600 + 15L * filters, "bytes: " + node.trie.routeBytes());
+        assertEquals(filters, admin(leader -> leader.evictedSubscriptionsOf("gateway")).size());
+
+        for (String topic : List.of("before/0", "gateway/" + (filters - 1), "after/0")) {
+            publish(topic, "x");
+            TestClient client = TestClient.durable(node, topic.split("/", -1)[0]);
+            assertEquals(List.of(topic + "=x"), client.takeMessages());
+            client.endSession();
+        }
+        node.advanceSeconds(2);
+        node.assertEmptyStore();
+        assertEquals(0, node.trie.routeBytes());
+    }
+
+    @Test
+    void aMessageLoadsOnlySomeLargeSessionsAndReachesAllOnce() {
+        for (int i = 0; i < 5; i++) {
+            TestClient.durable(node, "g" + i)
+                    .subscribeToOwn(3_000)
+                    .subscribe("all", AT_LEAST_ONCE)
+                    .leave();
+        }
+        node.advanceSeconds(2);
+        node = node.reopen(0, TestNode.evicting(TestNode.SETTINGS, 10), store -> store);
+        assertEquals(ReasonCode.SUCCESS, publish("all", "x"));
+        node.advanceSeconds(5);
+        assertEquals(2, node.metrics.sessionLoads.sum());
+        assertEquals(0, node.metrics.broadcastsPending.get());
+        for (int i = 0; i < 5; i++) {
+            assertEquals(List.of("all=x"), TestClient.durable(node, "g" + i).takeMessages());
+        }
+    }
+
+    @Test
+    void whatTheLastReleaseKeptLoadedIsEvictedAfterFinalize() {
+        AtomicBoolean finalized = new AtomicBoolean();
+        node =
+                TestNode.start(
+                        1,
+                        SETTINGS.with(
+                                new ShardFeatures(
+                                        DelaySettings.OFF,
+                                        () -> false,
+                                        false,
+                                        SharedSettings.OFF,
+                                        DeclaredQueues.of(),
+                                        finalized::get)));
+        TestClient.durable(node, "large").subscribeToOwn(101).leave();
+        node.advanceSeconds(2);
+        assertEquals(0, node.metrics.sessionsEvicted.get());
+        finalized.set(true);
+        node.advanceSeconds(2);
+        assertEquals(node.metrics.sessions.get(), node.metrics.sessionsEvicted.get());
     }
 
     @Test

@@ -176,6 +176,16 @@ class ReshardTest {
     }
 
     @Test
+    void anEvictedGatewayKeepsItsFilters() throws IOException {
+        node = TestNode.start(oldShards, TestNode.evicting(TestNode.SETTINGS, 0));
+        TestClient.durable(node, "g").subscribeToOwn(300).leave();
+        node.advanceSeconds(2);
+        assertEquals(0, reshard().inHeap());
+        node.publish("g/299", "x", QoS.AT_LEAST_ONCE);
+        assertEquals(List.of("g/299=x"), received(TestClient.durable(node, "g")));
+    }
+
+    @Test
     void evictedSessionsStillExpire() throws IOException {
         evictDevices();
         reshard();

@@ -27,6 +27,7 @@ import io.carillon.shard.api.Attached;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A connection with its client, which does what the test says and nothing by itself. */
@@ -144,6 +145,16 @@ final class TestClient {
         node.run();
         assertEquals(
                 List.of("suback #" + packetIds + " [" + ReasonCode.granted(qos) + "]"), take(1));
+        return this;
+    }
+
+    /** Subscribes to ID/0, ID/1 and so on. */
+    TestClient subscribeToOwn(int filters) {
+        send(
+                IntStream.range(0, filters)
+                        .mapToObj(i -> subscription(id + "/" + i, QoS.AT_LEAST_ONCE))
+                        .toArray(Subscription[]::new));
+        assertEquals(1, take().size());
         return this;
     }
 

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.testing.Cost;
 import io.carillon.topic.SummaryPage.Fingerprint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,7 +23,17 @@ final class SummaryPageFuzzTest {
                 Stream.of("a/+/c", "a/#", "b")
                         .map(each -> Fingerprint.of(TopicFilter.of(each)))
                         .toList();
-        return SummaryPage.split(new TreeMap<>(Map.of(1L, filters, 7L, filters))).values().stream()
+        return SummaryPage.split(
+                        new TreeMap<>(
+                                Map.of(
+                                        1L,
+                                        filters,
+                                        7L,
+                                        filters,
+                                        9L,
+                                        Collections.nCopies(101, filters.getFirst()))))
+                .values()
+                .stream()
                 .map(page -> page.getBytes(ISO_8859_1));
     }
 

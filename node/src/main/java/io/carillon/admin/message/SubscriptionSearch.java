@@ -14,7 +14,6 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.Shards;
-import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.SubscriptionIndex;
@@ -100,12 +99,9 @@ final class SubscriptionSearch {
                     new Glob(wanted.getFilter()).isExact() ? wanted.getFilter() : null,
                     each);
         } else if (shard == shards.number(wanted.getClientId())) {
-            List<String> client = List.of(wanted.getClientId());
-            for (SessionInfo info :
-                    Await.answer(
-                            shards.admin(shard, leader -> leader.describe(client, _ -> true)))) {
-                info.subscriptions().forEach(one -> each.accept(info.clientId(), one));
-            }
+            String id = wanted.getClientId();
+            Await.answer(shards.admin(shard, leader -> leader.evictedSubscriptionsOf(id)))
+                    .forEach(one -> each.accept(id, one));
         }
     }
 

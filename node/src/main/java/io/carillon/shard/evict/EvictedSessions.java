@@ -20,6 +20,7 @@ import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +94,8 @@ public final class EvictedSessions {
      * Puts a restored session into the trie, without announcing the filters that the summary has.
      */
     public void subscribe(DurableSubscriber subscriber) {
-        List<SummaryPage.Fingerprint> known = summary.of(subscriber.session().row().session());
+        Set<SummaryPage.Fingerprint> known =
+                new HashSet<>(summary.of(subscriber.session().row().session()));
         for (Subscription each : subscriber.session().subscriptions().values()) {
             SummaryPage.Fingerprint filter = SummaryPage.Fingerprint.of(each.filter());
             if (filter != null && known.contains(filter)) {
@@ -140,11 +142,25 @@ public final class EvictedSessions {
      * Loads the next expired sessions, for the host to end them; returns true if there were any.
      */
     public boolean loadExpired() {
-        boolean loaded = false;
-        for (String clientId : store.expired(LOADS_MAX)) {
-            loaded |= load(clientId) != null;
+        List<Client> loaded = new ArrayList<>();
+        loadStep(store.expired(LOADS_MAX), loaded::add);
+        return !loaded.isEmpty();
+    }
+
+    /** Loads the sessions that fit into one step; returns false if some are left. */
+    private boolean loadStep(List<String> clientIds, Consumer<Client> loaded) {
+        long bytes = 0;
+        for (String clientId : clientIds) {
+            if (bytes >= Evictor.STEP_BYTES) {
+                return false;
+            }
+            Client client = load(clientId);
+            if (client != null) {
+                bytes += client.requireSubscriber().session().bytes();
+                loaded.accept(client);
+            }
         }
-        return loaded;
+        return true;
     }
 
     /**
@@ -258,23 +274,15 @@ public final class EvictedSessions {
         boolean behind = !clientIds.isEmpty() && evictor.isBehind();
         int offlineMax = shard.settings().sessions().offlineMax().getAsInt();
         if (clientIds.size() <= Math.clamp(offlineMax, 1, behind ? LOADS_BEHIND_MAX : LOADS_MAX)) {
-            if (!behind) {
-                clientIds.forEach(this::loadForMessage);
+            if (!behind && loadStep(clientIds, evictor::loadedByMessage)) {
                 return Set.of();
             }
-            if (evictor.evictReloaded()) {
+            if (behind && evictor.evictReloaded()) {
                 return loadSubscribers(publication); // some of those may be subscribers
             }
         }
         broadcasts.requireRoom();
         return filters;
-    }
-
-    private void loadForMessage(String clientId) {
-        Client client = load(clientId);
-        if (client != null) {
-            evictor.loadedByMessage(client);
-        }
     }
 
     private List<String> subscribersOf(String filter) {
@@ -304,7 +312,8 @@ public final class EvictedSessions {
      * Describes a session without loading it, pending broadcasts included; null if it is not
      * evicted.
      */
-    public @Nullable SessionInfo describe(String clientId, Predicate<Subscription> selected) {
+    public @Nullable SessionInfo describe(
+            String clientId, Predicate<Subscription> selected, int subscriptionsMax) {
         EvictedRow row = store.get(clientId);
         if (row == null) {
             return null;
@@ -320,7 +329,7 @@ public final class EvictedSessions {
                 row.session(),
                 false,
                 new QueueSize(row.messages() + due.size(), row.bytes() + bytes, 0),
-                all.stream().filter(selected).toList(),
+                all.stream().filter(selected).limit(subscriptionsMax).toList(),
                 all.size(),
                 shard.loans().mayBorrow(queue.subscriber),
                 shard.loans().gap(row.session().session()));

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Evicts the sessions that have been offline longest, while a shard has too many in the heap. */
 public final class Evictor {
+    /** A step that evicts, loads or opens sessions ends once their accounted bytes reach this. */
+    static final long STEP_BYTES = 2 << 20;
+
     private static final int BATCH_MAX = 128;
 
     private static final int EXCESS_MIN = 64;
@@ -35,6 +38,9 @@ public final class Evictor {
 
     /** Those of the offline sessions that a message has loaded, oldest first. */
     private final LinkedHashSet<Client> reloaded = new LinkedHashSet<>();
+
+    /** Offline sessions that can be evicted once the upgrade is finalized. */
+    private final Set<Client> awaitingLevel3 = new LinkedHashSet<>();
 
     /** Numbers of sessions that may still be in the summary. */
     private final Deque<Long> ended = new ArrayDeque<>();
@@ -60,6 +66,7 @@ public final class Evictor {
     /** The client has connected, or its session has ended. */
     public void exclude(Client client) {
         offline.remove(client);
+        awaitingLevel3.remove(client);
         reloaded.remove(client);
     }
 
@@ -85,8 +92,10 @@ public final class Evictor {
             return false;
         }
         List<Client> batch = new ArrayList<>();
-        for (int i = 0; i < EXCESS_MIN && !reloaded.isEmpty(); i++) {
+        long bytes = 0;
+        for (int i = 0; i < EXCESS_MIN && bytes < STEP_BYTES && !reloaded.isEmpty(); i++) {
             Client client = reloaded.removeFirst();
+            bytes += client.requireSubscriber().session().bytes();
             List<Fingerprint> filters = filtersIfEvictable(client);
             long session = client.requireSubscriber().session().row().session();
             if (filters != null
@@ -108,10 +117,18 @@ public final class Evictor {
 
     private @Nullable List<Fingerprint> filtersIfEvictable(Client client) {
         DurableSession session = client.requireSubscriber().session();
+        if (needsLevel3(session) && !shard.settings().features().atLevel3()) {
+            awaitingLevel3.add(client);
+            return null;
+        }
         return shard.settings().sessions().isEvictable(session.row())
                         && !client.requireSubscriber().isProtected()
                 ? SummaryPage.fingerprints(session.subscriptions().values())
                 : null;
+    }
+
+    private boolean needsLevel3(DurableSession session) {
+        return session.subscriptions().size() > SummaryPage.SHORT_FILTERS_MAX;
     }
 
     public void ended(long session) {
@@ -122,6 +139,10 @@ public final class Evictor {
 
     /** Starts a batch if one is due; the next follows when it is done. */
     void run() {
+        if (!awaitingLevel3.isEmpty() && shard.settings().features().atLevel3()) {
+            awaitingLevel3.forEach(offline::addFirst);
+            awaitingLevel3.clear();
+        }
         int excess = offline.size() - shard.settings().sessions().offlineMax().getAsInt();
         if (running || (excess <= 0 && ended.isEmpty()) || !mayWrite()) {
             return;
@@ -132,13 +153,15 @@ public final class Evictor {
         }
         List<Client> batch = new ArrayList<>();
         Set<FilterShape> shapes = new HashSet<>(shard.trie().summary().shapes());
-        for (int i = 0; i < Math.min(excess, BATCH_MAX); i++) {
+        long bytes = 0;
+        for (int i = 0; i < Math.min(excess, BATCH_MAX) && bytes < STEP_BYTES; i++) {
             Client client = offline.removeFirst();
             reloaded.remove(client);
             DurableSession session = client.requireSubscriber().session();
             List<Fingerprint> filters = filtersIfEvictable(client);
             if (filters != null && RouteSummary.admit(filters, shapes)) {
                 changes.put(session.row().session(), filters);
+                bytes += session.bytes();
                 batch.add(client);
             }
         }
@@ -159,8 +182,13 @@ public final class Evictor {
             return;
         }
         List<Client> idle = batch.stream().filter(Evictor::isIdle).toList();
+        long bytes =
+                idle.stream().mapToLong(each -> each.requireSubscriber().session().bytes()).sum();
         evict(idle);
-        if (idle.size() > BATCH_MAX / 2 || batch.isEmpty() || !ended.isEmpty()) {
+        if (bytes > STEP_BYTES / 2
+                || idle.size() > BATCH_MAX / 2
+                || batch.isEmpty()
+                || !ended.isEmpty()) {
             run();
         }
     }

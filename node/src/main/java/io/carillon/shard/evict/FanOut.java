@@ -112,10 +112,12 @@ final class FanOut {
         List<Subscribed> page =
                 store.subscriptions(filters.element(), position, Math.max(4 * max, SLICE_SESSIONS));
         int visited = 0;
-        while (visited < page.size() && queues.size() < max) {
+        long bytes = 0;
+        while (visited < page.size() && queues.size() < max && bytes < Evictor.STEP_BYTES) {
             EvictedRow row = store.get(page.get(visited++).clientId());
             if (row != null && row.nextBroadcast() <= current.covered().getLast().number()) {
                 queues.add(new EvictedQueue(shard, store, row));
+                bytes += queues.getLast().session.bytes();
             }
         }
         broadcasts.catchUp(queues, current.end());

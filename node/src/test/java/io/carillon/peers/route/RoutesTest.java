@@ -24,8 +24,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two or three nodes with their tries: what is subscribed to on one is matched on all. */
 class RoutesTest {
@@ -72,18 +75,18 @@ class RoutesTest {
         assertEquals(List.of(), a.receivers("other"));
     }
 
-    @Test
-    void aSummaryPageRoutesOnEveryNodeAndSurvivesItsLeader() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10_000})
+    void aSummaryPageRoutesOnEveryNodeAndSurvivesItsLeader(int count) {
+        List<Subscription> filters =
+                IntStream.range(0, count)
+                        .mapToObj(i -> subscription("dev/" + (7 + 2 * i) + "/#"))
+                        .toList();
         TestShard onA = shard(a);
         lead(onA, a, 1);
 
         String page =
-                SummaryPage.split(
-                                new TreeMap<>(
-                                        Map.of(
-                                                7L,
-                                                SummaryPage.fingerprints(
-                                                        List.of(subscription("dev/7/#"))))))
+                SummaryPage.split(new TreeMap<>(Map.of(7L, SummaryPage.fingerprints(filters))))
                         .get(7L);
         a.trie.summarize(LOOP, page, RouteSummary.Origin.LOCAL_LEADER, true);
         cluster.settle();
