@@ -20,7 +20,7 @@ final class PublicationSitesTest {
 
     /** These delete a retained message, and route nothing. */
     private static final List<String> DELETERS =
-            List.of("RetainedSlices", "ImportReceipts", "Canary");
+            List.of("RetainedSlices", "ImportReceipts", "Canary", "UserData");
 
     private static List<String> creators(PublishEntry entry) {
         return switch (entry) {
