@@ -4,10 +4,16 @@ groups:
   - name: carillon-messages
     rules:
       - alert: CarillonMessagesDropped
+        # carillon_queue_overflow_total is queue-full without sinks, which have their own alert. Earlier releases lack it.
         expr: |-
           max by (job, node, cause) (
-            (carillon_dropped_total{cause=~"queue-full|too-large|poison-topic"} > 0 unless last_over_time(carillon_dropped_total[6h] offset 1h))
-            or increase(carillon_dropped_total{cause=~"queue-full|too-large|poison-topic"}[1h]) > 0
+            ((carillon_dropped_total{cause=~"queue-full|too-large|poison-topic"} > 0 unless last_over_time(carillon_dropped_total[6h] offset 1h))
+              or increase(carillon_dropped_total{cause=~"queue-full|too-large|poison-topic"}[1h]) > 0)
+              unless on (job, node, cause) label_replace(last_over_time(carillon_queue_overflow_total[1h]), "cause", "queue-full", "", "")
+            or label_replace(
+              (carillon_queue_overflow_total > 0 unless last_over_time(carillon_queue_overflow_total[6h] offset 1h))
+              or increase(carillon_queue_overflow_total[1h]) > 0,
+              "cause", "queue-full", "", "")
             or increase(carillon_dropped_total{cause="not-allowed"}[1h]) > 600
               and rate(carillon_dropped_total[10m]) > 1
             or label_replace(
@@ -48,11 +54,12 @@ groups:
           runbook: "slow-reader: speed up the consumer, or use QoS 1. no-leader-qos0: check the cluster alerts."
 
       - alert: CarillonMessagesRefused
+        # The window is shorter than the duration, so that one burst does not page.
         expr: |-
-          sum by (job, node) (rate(carillon_publishes_refused_total{cause="not-stored"}[5m])) > 0
+          sum by (job, node) (rate(carillon_publishes_refused_total{cause="not-stored"}[3m])) > 0
           unless on (job, node) process_uptime_seconds < 300
           unless on (job) last_over_time(ALERTS{alertname=~"Carillon(DiskFull|StoreFailed|NoMajority)", alertstate="firing"}[5m])
-        for: 2m
+        for: 5m
         labels:
           severity: critical
         annotations:
@@ -62,6 +69,21 @@ groups:
           runbook: >-
             A sink, a protected queue or the retained store is full, or the disk is overloaded. See `carillonctl sink
             list`, `carillonctl session list --sort bytes` and carillon_log_uncommitted_bytes.
+
+      - alert: CarillonSomeMessagesRefused
+        expr: |-
+          sum by (job, node) (increase(carillon_publishes_refused_total{cause="not-stored"}[5m])) > 0
+          unless on (job, node) process_uptime_seconds < 300
+          unless on (job) last_over_time(ALERTS{alertname=~"Carillon(DiskFull|StoreFailed|NoMajority)", alertstate="firing"}[5m])
+          unless on (job, node) last_over_time(ALERTS{alertname="CarillonMessagesRefused", alertstate="firing"}[5m])
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} could not store some messages"
+          description: "About {{ $value | printf `%.0f` }} messages were rejected in the last five minutes."
+          panel: Clients and traffic / Rejected
+          runbook: "Check for a full sink, protected queue or retained store. CarillonMessagesRefused replaces this alert if it continues."
 
       - alert: CarillonAcknowledgementsSlow
         expr: >-

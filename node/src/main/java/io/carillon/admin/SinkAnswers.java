@@ -17,6 +17,7 @@ import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.Connectors;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.mqtt.packet.InvalidTopic;
@@ -122,6 +123,9 @@ public record SinkAnswers(
 
     /** How many of the sink's queues are here. */
     NodeAnswer pause(String name, boolean paused) throws Refused {
+        if (!paused && sinks.isRehearsal()) {
+            throw new Refused(Code.FAILED_PRECONDITION, Connectors.whyNotResumed("sink " + name));
+        }
         int changed = Await.answer(queues.pause(name, paused));
         return NodeAnswer.newBuilder().setSinkQueues(changed).build();
     }

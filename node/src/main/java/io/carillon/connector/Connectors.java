@@ -31,6 +31,12 @@ public record Connectors(
                 node.config().get(NodeKeys.REHEARSAL));
     }
 
+    /** The error for resuming a sink or bridge during a rehearsal. */
+    public static String whyNotResumed(String connector) {
+        return connector
+                + " cannot be resumed during a rehearsal; restart all nodes without node.rehearsal";
+    }
+
     public boolean isPaused(String bridge) {
         return rehearsal || store.local(PAUSED_BRIDGES).containsKey(bridge);
     }

@@ -234,6 +234,8 @@ public enum Metric {
             "cause",
             "not-authorized",
             "Delayed messages that were rejected, or dropped when due"),
+    QUEUE_OVERFLOW(
+            COUNTER, "queue.overflow", "Messages dropped with cause queue-full, except by sinks"),
     WORK_QUEUE_REJECTED(
             COUNTER, "work.queue.rejected", "Publishes rejected because a work queue was full"),
     QUEUE_RESERVE_USED(

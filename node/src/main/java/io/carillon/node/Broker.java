@@ -94,7 +94,7 @@ public final class Broker implements AutoCloseable {
     private CompletableFuture<Void> serving = new CompletableFuture<>();
     private CompletableFuture<String> over = new CompletableFuture<>();
 
-    private Broker(EffectiveConfig effective, Supplier<Store> store, LongSupplier logLinesLost)
+    Broker(EffectiveConfig effective, Supplier<Store> store, LongSupplier logLinesLost)
             throws StartException {
         this.effective = effective;
         this.config = effective.config();

@@ -97,6 +97,12 @@ final class Counters {
                         Metric.DROPPED_QUEUE_FULL,
                         () ->
                                 deliveryLoops.count(NetCount.DROPPED_QUEUE_FULL)
+                                        + shards.queueFull.sum()
+                                        + shards.sinkFull.sum())
+                .read(
+                        Metric.QUEUE_OVERFLOW,
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_QUEUE_FULL)
                                         + shards.queueFull.sum())
                 .read(
                         Metric.DROPPED_EXPIRED,

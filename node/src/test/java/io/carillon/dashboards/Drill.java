@@ -31,7 +31,7 @@ public final class Drill {
     /** These depend on the load of the test machine. */
     private static final Pattern NOISE =
             Pattern.compile(
-                    "#|jvm_|system_|process_(cpu|files)|carillon_(loop_delay|overload|clock_|cluster_slow)|\\w+_bucket");
+                    "#|jvm_|system_|process_(cpu|files)|carillon_(loop_delay|clock_|cluster_slow)|\\w+_bucket");
 
     private static final Pattern AGE = Pattern.compile("\\w+_(age|uptime)_seconds");
 
@@ -39,6 +39,7 @@ public final class Drill {
     private final List<Map<String, Double>> timeline = new ArrayList<>();
     private final List<Map<String, Object>> checks = new ArrayList<>();
     private Map<String, Double> lastScrape = Map.of();
+    private boolean overload;
     private long epochSecond = Instant.now().getEpochSecond();
 
     /** What clients do in one minute. */
@@ -50,23 +51,32 @@ public final class Drill {
         this.targets = targets;
     }
 
+    /** Also records overload, which a busy test machine could cause in any drill. */
+    public Drill withOverload() {
+        overload = true;
+        return this;
+    }
+
     /** Waits for the sum of a metric over all nodes. */
     public Drill until(String metric, DoublePredicate condition) {
         await(metric)
                 .pollInSameThread()
                 .atMost(Duration.ofSeconds(60))
-                .until(
-                        () ->
-                                scrape().entrySet().stream()
-                                        .filter(
-                                                each ->
-                                                        each.getKey()
-                                                                .startsWith(
-                                                                        "carillon_" + metric + "{"))
-                                        .mapToDouble(Map.Entry::getValue)
-                                        .sum(),
-                        condition::test);
+                .until(() -> sum(metric), condition::test);
         return this;
+    }
+
+    /** Waits for the next increase of a counter. */
+    public Drill untilRises(String metric) throws IOException {
+        double before = sum(metric);
+        return until(metric, now -> now > before);
+    }
+
+    private double sum(String metric) throws IOException {
+        return scrape().entrySet().stream()
+                .filter(each -> each.getKey().startsWith("carillon_" + metric + "{"))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
     }
 
     /** The present state lasts. Counters rise once, by what happened since the last step. */
@@ -231,7 +241,8 @@ public final class Drill {
                                             nodes.get(i).getHostString(), nodes.get(i).getPort()));
             try (InputStream in = uri.toURL().openStream()) {
                 for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
-                    if (!NOISE.matcher(line).lookingAt()) {
+                    if (!NOISE.matcher(line).lookingAt()
+                            && (overload || !line.startsWith("carillon_overload"))) {
                         int space = line.lastIndexOf(' ');
                         series.put(
                                 line.substring(0, space).replace("{", labels + ","),

@@ -22,6 +22,7 @@ import io.carillon.testing.AdminCalls;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
+import io.carillon.testing.UserClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -268,11 +269,16 @@ final class RestorationTest {
             try (Broker broker = start();
                     RawClient reader = RawClient.durable("reader", MqttVersion.V5)) {
                 assertTrue(reader.connect(broker.address("tcp")));
+                new UserClient(broker.address("tcp"), "new", null, null, 0, "t").accepted().close();
+                reader.publish("$delayed/1/t", "later".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
                 reader.publish("$delayed/0/t", "due".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
                 reader.publish("t", "live".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
                 assertEquals(List.of("live"), payloads(reader, 1));
                 assertEquals(List.of(), reader.drain(Duration.ofMillis(1_500)));
                 reader.disconnect();
+                ctl(broker).expect(1, "sink s .* without node.rehearsal", "sink", "resume", "s");
+                ctl(broker)
+                        .expect(1, "bridge b .* without node.rehearsal", "bridge", "resume", "b");
                 ctl(broker).expect("paused +1 ", "sink", "list");
                 ctl(broker).expect("paused", "bridge", "list");
                 assertNull(target.accept());
@@ -281,7 +287,7 @@ final class RestorationTest {
             try (Broker broker = start();
                     RawClient reader = RawClient.durable("reader", MqttVersion.V5)) {
                 reader.connect(broker.address("tcp"));
-                assertEquals(List.of("due", "will"), payloads(reader, 2));
+                assertEquals(List.of("due", "later", "will"), payloads(reader, 3));
                 await().atMost(WAIT).until(target::accept, Objects::nonNull).close();
             }
         }

@@ -139,7 +139,11 @@ public final class UserClient extends RawConnection {
     }
 
     public boolean subscribes(String filter) throws IOException {
-        send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_MOST_ONCE)));
+        return subscribes(filter, QoS.AT_MOST_ONCE);
+    }
+
+    public boolean subscribes(String filter, QoS qos) throws IOException {
+        send(Subscribe.of(1, filter, SubscriptionOptions.of(qos)));
         return !expect(Suback.class).reasons().getFirst().isError();
     }
 

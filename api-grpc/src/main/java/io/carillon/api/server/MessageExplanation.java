@@ -48,7 +48,7 @@ final class MessageExplanation {
             nobodyHasASession();
         } else if (paths.pathAt(home.get()).getSession().getMatches()) {
             steps.addAll(new Routes(paths, home.get()).steps(publisher));
-        } else {
+        } else if (first(Outcome.STOPS).isPresent()) { // else it is a worker of a work queue
             refusedSubscription();
         }
         steps.sort(Comparator.comparingInt(step -> CHECKS.indexOf(step.getCheck())));

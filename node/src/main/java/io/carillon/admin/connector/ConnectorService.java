@@ -48,6 +48,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
     private final MetadataStore store;
     private final NodeFanOut nodes;
     private final InstantSource clock;
+    private final boolean rehearsal;
 
     public ConnectorService(
             Connectors connectors,
@@ -62,6 +63,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;
+        this.rehearsal = connectors.rehearsal();
         history.register(new DefinitionResource(Section.SINKS, connectors.sinks(), sinks, store));
         history.register(
                 new DefinitionResource(Section.BRIDGES, connectors.bridges(), bridges, store));
@@ -181,6 +183,9 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
 
     private ConnectorChange setPaused(String name, boolean paused) throws Refused {
         Connector bridge = bridges.get(name);
+        if (!paused && rehearsal) {
+            throw new Refused(Code.FAILED_PRECONDITION, Connectors.whyNotResumed("bridge " + name));
+        }
         MetadataCalls.require(store.features(), FeatureLevel.V2, "pausing a bridge");
         MetadataWrite write =
                 paused

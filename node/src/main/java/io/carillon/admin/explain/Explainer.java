@@ -138,13 +138,19 @@ public final class Explainer {
             session = connection.session();
         }
         if (session != null) {
+            FeatureSteps features = new FeatureSteps(shards.features(), steps);
+            boolean worker =
+                    !durable
+                            && connection != null
+                            && features.addWorker(session, connection.identity(), asked.topic());
             // Matched only now, since an evicted session was just loaded.
             boolean matches =
-                    (durable
-                                    || !new FeatureSteps(shards.features(), steps)
-                                            .addWorker(session, asked.topic()))
+                    !worker
                             && new SessionWalk(asked, session, steps)
                                     .walk(trie.match(asked.topic()));
+            if (!worker && !matches && connection != null) {
+                features.addExclusions(connection, asked.topic());
+            }
             path.setSession(
                     SessionHere.newBuilder()
                             .setDurable(durable)

@@ -1,10 +1,14 @@
 package io.carillon.admin.explain;
 
 import io.carillon.admin.explain.Steps.Check;
+import io.carillon.auth.Identity;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.net.connection.ConnectionState;
+import io.carillon.session.DropRecord;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.WorkQueueSpec;
@@ -30,10 +34,12 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
     }
 
     /** Explains delivery through a work queue; false if the session is no worker for the topic. */
-    boolean addWorker(SessionState session, Topic topic) {
+    boolean addWorker(SessionState session, Identity client, Topic topic) {
         for (Subscription subscription : session.subscriptions()) {
             WorkQueueSpec queue = features.workQueues().joinedBy(subscription.filter());
-            if (queue != null && TopicSets.matches(queue.config().filter(), topic.name())) {
+            if (queue != null
+                    && queue.config().admits(client.userName(), client.groups())
+                    && TopicSets.matches(queue.config().filter(), topic.name())) {
                 steps.changes(
                         Check.SHARED_GROUP,
                         "work queue "
@@ -44,6 +50,32 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
             }
         }
         return false;
+    }
+
+    /** Names the topic's work queues that exclude a client that no subscription serves. */
+    void addExclusions(ConnectionState connection, Topic topic) {
+        Identity client = connection.identity();
+        for (WorkQueueSpec spec : features.workQueues().all()) {
+            WorkQueueConfig queue = spec.config();
+            if (TopicSets.matches(queue.filter(), topic.name())
+                    && !queue.admits(client.userName(), client.groups())) {
+                // The summary names the earliest check, and most clients never meant to be workers.
+                steps.stops(
+                        triedToJoin(connection, queue) ? Check.AUTHORIZATION : Check.SHARED_GROUP,
+                        client.clientId() + " may not take jobs: its user is " + queue.exclusion(),
+                        "If it is a worker, add its user or group to the work queue and subscribe again");
+            }
+        }
+    }
+
+    private static boolean triedToJoin(ConnectionState connection, WorkQueueConfig queue) {
+        String filter = "$share/" + queue.name() + "/" + queue.filter();
+        SessionState session = connection.session();
+        return connection.decisions().stream()
+                        .anyMatch(each -> each.topic().equals(DropRecord.shortened(filter)))
+                || (session != null
+                        && session.subscriptions().stream()
+                                .anyMatch(each -> each.filter().text().equals(filter)));
     }
 
     private void presence() {

@@ -6,27 +6,26 @@ import static io.carillon.admin.health.WarningRule.warning;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Messages are lost, rejected or late. */
 final class MessageWarnings {
+    private static final String NOT_STORED_FIX =
+            "Check the disks, the retained message limits and the queues of sinks and protected consumers.";
+
     private MessageWarnings() {}
 
     static List<WarningRule> lost() {
         return List.of(
                 warning(
                         "CarillonMessagesDropped",
-                        metric(
-                                        "carillon_dropped_total",
-                                        "cause",
-                                        "queue-full",
-                                        "too-large",
-                                        "poison-topic")
+                        metric("carillon_dropped_total", "cause", "too-large", "poison-topic")
+                                .plus(metric("carillon_queue_overflow_total").as("queue-full"))
                                 .plus(
                                         metric(
                                                 "carillon_queue_left_total",
                                                 "outcome",
-                                                "dropped-disk-budget",
                                                 "dropped-no-group-member",
                                                 "dropped-not-authorized",
                                                 "dropped-rejected"))
@@ -73,11 +72,14 @@ final class MessageWarnings {
                         "The log names the error. Repair the disk, then restart the node."),
                 critical(
                         "CarillonMessagesRefused",
-                        metric("carillon_publishes_refused_total", "cause", "not-stored")
-                                .increase(ofMinutes(5))
-                                .above(0),
+                        lastingRejections(),
+                        "Messages keep being rejected because they cannot be stored: {value} in the last 3 minutes.",
+                        NOT_STORED_FIX),
+                warning(
+                        "CarillonSomeMessagesRefused",
+                        notStored(ofMinutes(5)).unless(lastingRejections()),
                         "Messages rejected in the last 5 minutes because they could not be stored: {value}.",
-                        "Check the disks, the retained message limits and the queues of sinks and protected consumers."),
+                        NOT_STORED_FIX),
                 warning(
                         "CarillonQueueReserveInUse",
                         metric("carillon_queue_reserve_messages_total")
@@ -116,6 +118,16 @@ final class MessageWarnings {
                         metric("carillon_shared_handover_messages").above(0).lasting(ofMinutes(10)),
                         "Messages of shared subscriptions that no member has room for: {value}.",
                         "Start more members of the group, or speed them up."));
+    }
+
+    private static Signal lastingRejections() {
+        return notStored(ofMinutes(3)).lasting(ofMinutes(5));
+    }
+
+    private static Signal notStored(Duration window) {
+        return metric("carillon_publishes_refused_total", "cause", "not-stored")
+                .increase(window)
+                .above(0);
     }
 
     /** The window is shorter than the rules' duration, so that one failover does not warn. */

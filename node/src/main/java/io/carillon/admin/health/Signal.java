@@ -75,6 +75,14 @@ interface Signal {
         return join(condition, (value, _) -> value);
     }
 
+    default Signal unless(Signal condition) {
+        return reading -> {
+            Map<String, Double> kept = new TreeMap<>(read(reading));
+            kept.keySet().removeAll(condition.read(reading).keySet());
+            return kept;
+        };
+    }
+
     default Signal percentOf(Signal whole) {
         return join(whole.above(0), (part, all) -> 100 * part / all);
     }

@@ -47,7 +47,13 @@ public record AccessAdmin(
     public List<BindableService> install(
             Handlers handlers, NodeFanOut nodes, ChangeHistory history) {
         new UserAnswers(passwordFile).register(handlers);
-        new AclAnswers(nodes.self(), access, stored, acls.files(), config.listeners().keySet())
+        new AclAnswers(
+                        nodes.self(),
+                        access,
+                        stored,
+                        acls.files(),
+                        config.listeners().keySet(),
+                        shards.features().workQueues())
                 .register(handlers);
         handlers.on(PreviewAccess.class, request -> preview(request, nodes));
 

@@ -20,6 +20,8 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.api.DeclaredQueues;
+import io.carillon.shard.api.WorkQueueSpec;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,8 @@ public record AclAnswers(
         Access access,
         AccountCheck accounts,
         List<AclFile> files,
-        Set<String> listeners) {
+        Set<String> listeners,
+        DeclaredQueues workQueues) {
 
     public void register(Handlers handlers) {
         handlers.on(ReloadAclRequest.class, _ -> reload());
@@ -126,7 +129,7 @@ public record AclAnswers(
             case PUBLISH ->
                     Admission.whyPublish(
                             access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
-            case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
+            case SUBSCRIBE -> whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
             case CONNECT -> new AccessDecision(true, "not banned, revoked or disabled");
             case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));
             case ACTION_UNSPECIFIED, UNRECOGNIZED ->
@@ -134,6 +137,17 @@ public record AclAnswers(
                             Code.INVALID_ARGUMENT,
                             "action is required: publish, subscribe, receive or connect");
         };
+    }
+
+    private AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+        AccessDecision acl = access.whySubscribe(identity, filter, qos);
+        WorkQueueSpec queue = workQueues.joinedBy(filter);
+        if (acl.allowed()
+                && queue != null
+                && !queue.config().admits(identity.userName(), identity.groups())) {
+            return new AccessDecision(false, queue.config().exclusion());
+        }
+        return acl;
     }
 
     /** A client as it would be once it is let in. */

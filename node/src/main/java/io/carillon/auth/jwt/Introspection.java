@@ -43,7 +43,7 @@ final class Introspection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
     private static final Pattern TOKEN = Pattern.compile("[!-~]{1,8192}");
     private static final Set<String> ACCESS_TOKEN_TYPES =
-            Set.of("bearer", "access_token", "access");
+            Set.of("bearer", "access_token", "access", "jwt", "at+jwt");
     private static final int CACHED_CHARS_MAX = 8_192;
     private static final Duration LIFETIME_WITHOUT_EXP = Duration.ofHours(1);
 

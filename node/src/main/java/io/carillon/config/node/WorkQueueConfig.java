@@ -149,6 +149,16 @@ public record WorkQueueConfig(
                     "Shared subscription groups with a queue of their own, by name. Set the same on all nodes.",
                     KEYS);
 
+    /** Whether {@code workers} lets a client work on the queue. The ACL applies as well. */
+    public boolean admits(@Nullable String user, Set<String> groups) {
+        return workers == null || workers.include(user, groups);
+    }
+
+    /** Why a client is not admitted. */
+    public String exclusion() {
+        return "not in workers.users or workers.groups of work queue " + name;
+    }
+
     /** Whether release 5675f2ef would ignore a stored definition that has this key. */
     public static boolean needsLevel3(String name, String path) {
         return Stream.of(WHEN_FULL, RETRY_DELAY, RETRY_DELAY_MAX, USERS, GROUPS)

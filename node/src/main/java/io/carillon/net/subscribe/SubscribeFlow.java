@@ -191,8 +191,7 @@ public final class SubscribeFlow {
     }
 
     static boolean mayWork(Identity identity, WorkQueueConfig queue) {
-        WorkQueueConfig.Workers workers = queue.workers();
-        return workers == null || workers.include(identity.userName(), identity.groups());
+        return queue.admits(identity.userName(), identity.groups());
     }
 
     /** [MQTT-4.13.1-1] [MQTT3-4.8.0-1] SUBACK refuses what is a filter and not accepted. */

@@ -471,6 +471,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     @Override
     public void dropped(Delivery delivery, DropListener.Cause cause) {
+        if (delivery.job() != null) {
+            return; // it stays in its work queue
+        }
         Share share = delivery.share();
         if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
             skipForAWhile();

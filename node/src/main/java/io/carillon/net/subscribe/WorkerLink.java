@@ -227,7 +227,7 @@ final class WorkerLink implements ClientChannel {
                 ReasonCode.NOT_AUTHORIZED,
                 mayWork()
                         ? "the ACL no longer allows " + subscription.filter()
-                        : "not in workers.users or workers.groups of work queue " + config.name());
+                        : config.exclusion());
     }
 
     private void skipped(DropListener.Cause cause, long permissions) {

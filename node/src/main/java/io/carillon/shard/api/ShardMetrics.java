@@ -13,6 +13,10 @@ public final class ShardMetrics {
     public final ConsumerLag consumerLag = new ConsumerLag();
     public final LongAdder queued = new LongAdder();
     public final LongAdder queueFull = new LongAdder();
+
+    /** Drops at the full queue of a sink, which {@link #queueFull} leaves out. */
+    public final LongAdder sinkFull = new LongAdder();
+
     public final LongAdder droppedExpired = new LongAdder();
     public final LongAdder droppedOffline = new LongAdder();
     public final LongAdder droppedSlowReader = new LongAdder();

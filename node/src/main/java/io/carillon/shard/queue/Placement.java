@@ -296,7 +296,7 @@ final class Placement {
                 rejectedBy(queue, Reason.SINK_FULL);
             } else {
                 sink.dropped++;
-                shard.metrics().queueFull.increment();
+                shard.metrics().sinkFull.increment();
             }
         }
 

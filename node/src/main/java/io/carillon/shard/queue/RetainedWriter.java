@@ -89,11 +89,13 @@ record RetainedWriter(
                                 null,
                                 new ClientEffects(shard, client));
         if (queued == null) { // larger than the whole queue
-            shard.metrics().queueFull.increment();
             shard.decided(client, message.topic(), qos, DropRecord.Reason.QUEUE_FULL);
             SinkQueue sink = client.sink();
             if (sink != null) {
                 sink.dropped++;
+                shard.metrics().sinkFull.increment();
+            } else {
+                shard.metrics().queueFull.increment();
             }
             return;
         }

@@ -37,7 +37,7 @@ final class WarningRulesTest {
                     CrlExpired | crl_expiry_timestamp_seconds:listener:a=90 crl_renewal_timestamp_seconds:listener:a=60
                     IdentityProviderDown | identity_provider_up:provider:clients=0
                     MetadataStale | metadata_stale_shards=1
-                    MessagesDropped | queue_left_total:outcome:dropped-disk-budget=0+1
+                    MessagesDropped | queue_left_total:outcome:dropped-no-group-member=0+1
                     Qos0Dropped | dropped_total:cause:slow-reader=0+1
                     CopiesDiffer | shards_diverged_total=1
                     ShardsWithoutQuorum | cluster_shards_without_quorum=2
@@ -52,6 +52,7 @@ final class WarningRulesTest {
                     SinkDown | sink_failing_queues:sink:s=1
                     SinkBehind | sink_oldest_age_seconds:sink:s=301
                     SinkMissesMessages | sink_lost_total:sink:s=0+1
+                    SinkMissesMessages | sink_dropped_total:sink:s=0+1 queue_overflow_total=0 dropped_total:cause:queue-full=0+1
                     SinkHasDeadLetters | sink_dead_letter_queue_messages:sink:s=1
                     BridgeDown | bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0+1
                     BridgeMissesMessages | bridge_refused_total:bridge:b=0+1
@@ -94,10 +95,28 @@ final class WarningRulesTest {
 
     @Test
     void oneLostMessageWarnsAtOnceAndForAnHour() {
-        String series = "dropped_total:cause:queue-full=1";
+        String series = "queue_overflow_total=1 dropped_total:cause:queue-full=1";
         assertEquals(List.of("CarillonMessagesDropped"), after(1, series));
         assertEquals(List.of("CarillonMessagesDropped"), after(59, series));
         assertEquals(List.of(), after(4, series));
+    }
+
+    @Test
+    void oneRejectedMessageIsNeverCritical() {
+        String series = "publishes_refused_total:cause:not-stored=1";
+        for (int i = 0; i <= 5; i++) {
+            assertEquals(List.of("CarillonSomeMessagesRefused"), after(1, series));
+        }
+        assertEquals(List.of(), after(1, series));
+    }
+
+    @Test
+    void aDiskBudgetDropHasOneCause() {
+        assertEquals(
+                List.of("CarillonMessagesDropped"),
+                after(
+                        1,
+                        "queue_left_total:outcome:dropped-disk-budget=1 queue_overflow_total=1 dropped_total:cause:queue-full=1"));
     }
 
     private List<String> after(int minutes, String series) {

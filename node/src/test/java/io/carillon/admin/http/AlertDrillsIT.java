@@ -1,28 +1,42 @@
 package io.carillon.admin.http;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.carillon.dashboards.Drill;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.node.HangingDiskNode;
 import io.carillon.testing.RawClient;
+import io.carillon.testing.RawConnection;
 import io.carillon.testing.UserClient;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -127,7 +141,8 @@ final class AlertDrillsIT extends AccessFixture {
                             }
                         })
                 .quiet(15);
-        assertTrue(publishes("a") && publishes("a"));
+        assertTrue(publishes("a"));
+        assertTrue(publishes("a"));
         drill.hold(55).fired(55, "MessagesDropped").hold(10).quiet(3).verify(folder);
     }
 
@@ -156,7 +171,8 @@ final class AlertDrillsIT extends AccessFixture {
         start("mqtt.queue.maxMessages=1");
         subscribeAndLeave("leaving", "$share/g/a");
         subscribeAndLeave("staying", "$share/g/a");
-        assertTrue(publishes("a") && publishes("a"));
+        assertTrue(publishes("a"));
+        assertTrue(publishes("a"));
         command("", "session delete leaving --yes");
         drill.until("shared_handover_messages", count -> count == 1)
                 .hold(30)
@@ -193,7 +209,7 @@ final class AlertDrillsIT extends AccessFixture {
                     .until("sink_oldest_age_seconds", age -> age > 0)
                     .hold(20)
                     .fired(15, "SinkDown")
-                    .repeat(10, () -> assertFalse(publishes("a")))
+                    .repeat(13, () -> assertFalse(publishes("a")))
                     .fired(7, "SinkDown", "MessagesRefused");
             status.set(400);
             drill.until("sink_dead_letter_queue_messages", count -> count == 1)
@@ -294,6 +310,151 @@ final class AlertDrillsIT extends AccessFixture {
         writeCrl(ca, 2);
         command("", "cert reload");
         drill.hold(2).quiet(2).verify(folder);
+    }
+
+    @Test
+    void aFullSinkDropsAMessageAndThenASessionDoes() throws Exception {
+        try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            start(
+                    "mqtt.queue.maxMessages=1",
+                    "sinks.s.topics=a",
+                    "sinks.s.queue.maxMessages=1",
+                    "sinks.s.whenFull=drop",
+                    "sinks.s.http.url=http://127.0.0.1:" + target.getLocalPort());
+            command("", "sink pause s");
+            subscribeAndLeave("billing", "b");
+            drill.hold(2).quiet(2);
+            assertTrue(publishes("a"));
+            assertTrue(publishes("a"));
+            drill.until("sink_dropped_total", count -> count == 1)
+                    .until("dropped_total", count -> count == 1)
+                    .hold(4)
+                    .fired(4, "SinkMissesMessages");
+            assertTrue(publishes("b"));
+            publishes("b");
+            drill.hold(4).fired(4, "SinkMissesMessages", "MessagesDropped").verify(folder);
+        }
+    }
+
+    @Test
+    void oneRejectedPublishWarnsWithoutPaging() throws Exception {
+        start("mqtt.retained.maxMessages=1", "cluster.shards=1");
+        try (UserClient client = connect(null, null)) {
+            assertTrue(client.publishes("a", true));
+            drill.hold(10).quiet(10);
+            assertFalse(client.publishes("b", true));
+        }
+        drill.hold(2)
+                .quiet(2)
+                .hold(2)
+                .fired(2, "SomeMessagesRefused")
+                .hold(10)
+                .quiet(9)
+                .verify(folder);
+    }
+
+    @Test
+    void aSkippedJobIsNoLoss() throws Exception {
+        start("workQueues.q.filter=jobs/#");
+        ok("POST publish/jobs/large?qos=1", "x".repeat(1_000));
+        ok("POST publish/jobs/small?qos=1", "x");
+        var smallPackets =
+                new ConnectProperties(0, 10, 500, 0, false, true, null, null, UserProperties.NONE);
+        try (RawConnection worker = new RawConnection(mqtt(), MqttVersion.V5)) {
+            worker.connect(
+                    new Connect(MqttVersion.V5, "worker", true, 0, null, null, null, smallPackets));
+            worker.send(
+                    Subscribe.of(1, "$share/q/jobs/#", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            worker.expect(Suback.class);
+            assertEquals("jobs/small", worker.expect(Publish.class).message().topic().name());
+            drill.until("work_queue_messages", count -> count == 2).hold(5).quiet(5).verify(folder);
+        }
+    }
+
+    @Test
+    void theCanaryFindsAHangingDisk() throws Exception {
+        try (HangingDiskNode hanging =
+                new HangingDiskNode(
+                        folder,
+                        "cluster.shards=1",
+                        "canary.enabled=true",
+                        "canary.interval=100ms",
+                        "canary.timeout=500ms")) {
+            Drill canary = new Drill(() -> List.of(hanging.httpAddress()));
+            Drill.Traffic success = () -> canary.untilRises("canary_seconds_count");
+            canary.repeat(5, success).quiet(5);
+            hanging.hang();
+            canary.until("canary_shards_failing", count -> count == 1)
+                    .repeat(20, () -> canary.untilRises("canary_probes_total"))
+                    .fired(14, "CanaryFailing");
+            hanging.recover();
+            canary.until("canary_shards_failing", count -> count == 0)
+                    .repeat(3, success)
+                    .quiet(3)
+                    .verify(folder);
+        }
+    }
+
+    @Test
+    void theStoreLosesItsDirectory() throws Exception {
+        start();
+        ok("POST publish/a?qos=1&retain=true", "unflushed");
+        drill.hold(6).quiet(6);
+        Path store;
+        try (Stream<Path> files = Files.walk(folder)) {
+            store =
+                    files.filter(file -> file.endsWith("CURRENT"))
+                            .findFirst()
+                            .orElseThrow()
+                            .getParent();
+        }
+        Path moved = Files.move(store, folder.resolve("unmounted"));
+        ctl.expect(1, "", "backup", "flush"); // makes the store create a file
+        try (UserClient client = connect(null, null)) {
+            assertFalse(client.publishes("a", true));
+        }
+        drill.until("store_failed", failed -> failed == 1).hold(20).fired(20, "StoreFailed");
+        stop();
+        Files.move(moved, store);
+        start();
+        drill.hold(10).quiet(10).verify(folder);
+    }
+
+    @Test
+    void theHeapIsOverItsLimit() throws Exception {
+        byte[][] ballast =
+                new byte[(int) (Runtime.getRuntime().maxMemory() / 50 >> 20) + 1][1 << 20];
+        start("mqtt.overload.heapPercent=1");
+        // The node measures the heap only after a recent collection.
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(4))
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> {
+                            System.gc();
+                            return login(null, null) == ReasonCode.SERVER_BUSY;
+                        });
+        drill.withOverload()
+                .repeat(20, () -> assertEquals(ReasonCode.SERVER_BUSY, login(null, null)))
+                .fired(18, "Overloaded");
+        Reference.reachabilityFence(ballast);
+        start();
+        drill.hold(5).quiet(5).verify(folder);
+    }
+
+    @Test
+    void theDailyBackupIsMissed() throws Exception {
+        start();
+        ctl.expect("^Backed up", "cluster", "backup", folder.resolve("first.zip").toString());
+        start(); // the time survives a restart
+        // The rule ignores times up to 0, so the backups are moved forward on the timeline.
+        drill.skip(Duration.ofMinutes(-1))
+                .hold(26 * 60)
+                .quiet(26 * 60)
+                .hold(45)
+                .fired(10, "BackupStale");
+        ctl.expect("^Backed up", "cluster", "backup", folder.resolve("second.zip").toString());
+        drill.skip(Duration.ofHours(-26)).hold(2).quiet(2).verify(folder);
     }
 
     private void writeCrl(X509Bundle ca, int days) throws Exception {

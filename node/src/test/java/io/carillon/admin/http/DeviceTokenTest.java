@@ -211,6 +211,14 @@ final class DeviceTokenTest extends AccessFixture {
             assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("any", token), token);
         }
 
+        for (String type : List.of("Bearer", "JWT", "at+jwt")) {
+            String token = type.replace('+', '-');
+            provider.opaque.put(token, active + ",'token_type':'" + type + "'}");
+            assertEquals(ReasonCode.SUCCESS, login("any", token), type);
+        }
+        provider.opaque.put("id", active + ",'token_type':'JWT','token_use':'id'}");
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("any", "id"));
+
         for (String names :
                 List.of("'username':'ann','client_id':'app'", "'sub':'','client_id':'ann'")) {
             provider.opaque.put("named", "{'active':true,'aud':'mqtt'," + names + "}");

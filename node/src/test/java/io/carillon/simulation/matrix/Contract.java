@@ -201,6 +201,7 @@ final class Contract {
                 fixture.counter(
                                 node ->
                                         node.shards.metrics().queueFull.sum()
+                                                + node.shards.metrics().sinkFull.sum()
                                                 + node.shards.metrics().jobsRejected.sum()
                                                 + node.shards.metrics().refused.sum())
                         + netCount(NetCount.DROPPED_QUEUE_FULL)
