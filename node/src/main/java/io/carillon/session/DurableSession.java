@@ -117,9 +117,13 @@ public final class DurableSession {
 
     /** What it takes, its will included, wherever that is; without its queue. */
     public long bytes() {
+        return bytesWithoutExchanges() + inbound.bytes();
+    }
+
+    /** The same without inbound QoS 2 state. */
+    public long bytesWithoutExchanges() {
         return SessionBytes.of(row.clientId(), row.principal(), row.willBytes())
-                + subscriptionBytes
-                + inbound.bytes();
+                + subscriptionBytes;
     }
 
     /** True once the session is gone; whatever still arrives for it is dropped. */

@@ -17,6 +17,7 @@ public final class SessionBytes {
     private static final int EXCHANGE_BYTES = 192;
     private static final int PICK_BYTES = 64;
     private static final int EVICTED_BYTES = 16;
+    private static final int USAGE_BYTES = 192;
 
     /** What is remembered of messages that a client did not get, once there was one. */
     public static final int DECISIONS_BYTES = 1_024;
@@ -51,6 +52,11 @@ public final class SessionBytes {
     /** Evicted sessions, which keep only their entries in the route summary. */
     public static long ofEvicted(long sessions, long subscriptions) {
         return EVICTED_BYTES * (sessions + subscriptions);
+    }
+
+    /** The sum that a shard keeps of one user's evicted sessions. */
+    public static long ofUsage(String user) {
+        return (long) USAGE_BYTES + bytes(user);
     }
 
     /** A subscription of any session. */

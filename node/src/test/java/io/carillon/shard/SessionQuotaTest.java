@@ -154,6 +154,51 @@ final class SessionQuotaTest {
         assertTrue(granted < 100, granted + " were granted");
     }
 
+    private static ShardSettings evicting(long userBytesMax) {
+        return with(
+                new SessionLimits(
+                        Long.MAX_VALUE, userBytesMax, 65_535, false, () -> 0, 1, Long.MAX_VALUE));
+    }
+
+    @Test
+    void evictedSessionsCountForTheirUserUntilTheyEnd() {
+        node = TestNode.start(4, evicting(3 * SESSION_BYTES));
+        TestClient.durable(node, "a").subscribe("a", QoS.AT_LEAST_ONCE).leave();
+        TestClient.durable(node, "b").leave();
+        node.advanceSeconds(2);
+        assertEquals(2, node.metrics.sessionsEvicted.get());
+        assertRefused("c", DURABLE);
+
+        node = node.crash();
+        assertRefused("c", DURABLE);
+        TestClient.connect(node, "d", DURABLE.user("resu")).leave();
+        TestClient.durable(node, "a").endSession();
+        TestClient.durable(node, "c").leave();
+        TestClient.durable(node, "e").leave();
+        assertRefused("f", DURABLE);
+        node.advanceSeconds(3_700);
+        assertEquals(0, node.metrics.sessionBytes.get());
+    }
+
+    @Test
+    void aNewLimitCountsEachSessionOnceWhileClientsComeAndGo() {
+        int sessions = 2_700;
+        node = TestNode.start(1, evicting(0));
+        for (int i = 0; i < sessions; i++) {
+            TestClient.durable(node, Integer.toString(1_000 + i)).leave();
+        }
+        node.advanceSeconds(2);
+        node = node.reopen(0, evicting(sessions * (SESSION_BYTES + 3)), store -> store);
+        TestClient.durable(node, "1000").leave();
+        TestClient.durable(node, "3699").leave();
+        TestClient.durable(node, "3698");
+        TestClient.durable(node, "3697").endSession();
+        node.advanceSeconds(10);
+
+        TestClient.durable(node, "last");
+        assertRefused("more", DURABLE);
+    }
+
     /** The others have room, and anonymous clients are no user. */
     @Test
     void aUserHasNoMoreThanItMay() {

@@ -42,7 +42,6 @@ public record SessionLimits(
                 && !row.live()
                 && !row.hasWill()
                 && row.expirySeconds() > 0
-                && QueueKind.isEvictable(row.clientId())
-                && (userBytesMax == 0 || row.userName() == null);
+                && QueueKind.isEvictable(row.clientId());
     }
 }

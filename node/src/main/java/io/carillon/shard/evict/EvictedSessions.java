@@ -48,6 +48,7 @@ public final class EvictedSessions {
     private final FanOut fanOut;
     private final LoadedFanOut loadedFanOut;
     private final Evictor evictor;
+    private final EvictedUsage usage;
 
     /** The first evicted subscribers of recent filters, so that a busy topic reads no index. */
     private final LinkedHashMap<String, List<String>> subscribers =
@@ -75,6 +76,7 @@ public final class EvictedSessions {
         this.host = host;
         this.scannedTo = shard.settings().queue().hasProtectedClass() ? "" : null;
         this.store = new EvictedStore(shard);
+        this.usage = new EvictedUsage(shard, store);
         this.summary = new SummaryPages(shard, store);
         this.broadcasts = new Broadcasts(shard, store, EvictedKeys.BROADCAST);
         this.loadedFanOut = new LoadedFanOut(shard, store);
@@ -117,7 +119,8 @@ public final class EvictedSessions {
         boolean more =
                 summary.loadSlice()
                         || broadcasts.loadSlice()
-                        || loadedFanOut.broadcasts.loadSlice();
+                        || loadedFanOut.broadcasts.loadSlice()
+                        || usage.loadSlice();
         fanOut.inherit();
         return more;
     }
@@ -127,13 +130,14 @@ public final class EvictedSessions {
         store.close();
         broadcasts.unload();
         loadedFanOut.broadcasts.unload();
-        return summary.unloadSlice();
+        return usage.unloadSlice() || summary.unloadSlice();
     }
 
     /** Called about once a second. */
     public void tick() {
         fanOut.wake();
         loadedFanOut.wake();
+        usage.wake();
         evictor.run();
         loadProtected();
     }
@@ -180,6 +184,7 @@ public final class EvictedSessions {
         broadcasts.catchUp(List.of(queue), Long.MAX_VALUE);
         long nextBroadcast = loadedFanOut.skipPending(session.row().session());
         store.remove(queue.row(), session.subscriptions().values());
+        usage.count(-1, session);
         if (session.outbox().isLoaded()) {
             long last = session.outbox().nextSeq() - 1;
             shard.journal().whenDurable(() -> session.outbox().committed(last));
@@ -230,7 +235,11 @@ public final class EvictedSessions {
         store.add(clients);
         used = true;
         subscribers.clear();
-        clients.forEach(host::release);
+        for (Client client : clients) {
+            DurableSession session = client.requireSubscriber().session();
+            host.release(client);
+            usage.count(1, session);
+        }
         shard.journal().flush();
     }
 

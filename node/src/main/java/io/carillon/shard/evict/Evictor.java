@@ -128,7 +128,9 @@ public final class Evictor {
     }
 
     private boolean needsLevel3(DurableSession session) {
-        return session.subscriptions().size() > SummaryPage.SHORT_FILTERS_MAX;
+        return session.subscriptions().size() > SummaryPage.SHORT_FILTERS_MAX
+                || (shard.settings().sessions().userBytesMax() > 0
+                        && session.row().userName() != null);
     }
 
     public void ended(long session) {

@@ -58,7 +58,11 @@ public final class SessionQuota {
         long more = bytes - client.countedBytes;
         client.countedBytes = bytes;
         total.addAndGet(more);
-        String user = client.principal.userName();
+        countForUser(client.principal.userName(), more);
+    }
+
+    /** Changes a user's sum but not the node's, as for evicted sessions. */
+    public void countForUser(@Nullable String user, long more) {
         if (limits.userBytesMax() > 0 && user != null && more != 0) {
             long left = users.merge(user, more, Long::sum);
             if (left == 0) {
