@@ -239,14 +239,64 @@ class EvictionTest {
     }
 
     @Test
-    void aPendingWillOrASharedSubscriptionKeepsASessionLoaded() {
+    void aSharedSubscriptionKeepsASessionLoaded() {
         TestClient.durable(node, "worker").subscribe("$share/g/a", AT_LEAST_ONCE).leave();
-        TestClient.connect(node, "d", Options.DURABLE.will("w", "gone", 10)).vanish();
-        node.advanceSeconds(5);
+        node.advanceSeconds(15);
         assertEquals(0, node.metrics.sessionsEvicted.get());
-        node.advanceSeconds(10);
+    }
+
+    private void evictWills(int devices, long delaySeconds) {
+        TestClient.connect(node, "watcher", Options.DURABLE.expiry(100_000))
+                .subscribe("w", EXACTLY_ONCE)
+                .leave();
+        for (int i = 0; i < devices; i++) {
+            TestClient.connect(node, "d" + i, Options.DURABLE.will("w", "d" + i, delaySeconds))
+                    .subscribe("all", AT_LEAST_ONCE)
+                    .subscribeToOwn(1)
+                    .vanish();
+        }
+        node.advanceSeconds(2);
+        assertEquals(devices + 1, node.metrics.sessionsEvicted.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {60, 3_600, 10_000})
+    void evictedWillsArePublishedOnceAtTheirDelayOrExpiry(long delaySeconds) {
+        evictWills(150, delaySeconds);
+        publish("all", "rewrites the rows");
+        publish("d1/0", "loads a session");
+        node.advanceSeconds(5);
+        node = node.crash();
+        node.advanceSeconds(Math.min(delaySeconds, 3_600) - 8);
+        assertEquals(0, node.metrics.wills.sum());
+        node.advanceSeconds(2);
+        assertEquals(150, node.metrics.wills.sum());
+
+        node = node.crash();
+        node.advanceSeconds(5);
+        assertEquals(
+                IntStream.range(0, 150).mapToObj(i -> "w=d" + i).sorted().toList(),
+                TestClient.durable(node, "watcher").takeMessages().stream().sorted().toList());
+    }
+
+    @Test
+    void aReconnectCancelsAnEvictedWillAndADeletionPublishesIt() {
+        evictWills(2, 60);
+        TestClient.durable(node, "d0").leave();
+        admin(leader -> leader.delete("d1", "test"));
         assertEquals(1, node.metrics.wills.sum());
-        assertEquals(1, node.metrics.sessionsEvicted.get());
+        node.advanceSeconds(100);
+        assertEquals(List.of("w=d1"), TestClient.durable(node, "watcher").takeMessages());
+    }
+
+    @Test
+    void anEvictedWillFollowsAStepOfTheClock() {
+        evictWills(1, 1_000);
+        node.wall.setAhead(Duration.ofDays(400));
+        node.advanceSeconds(990);
+        assertEquals(0, node.metrics.wills.sum());
+        node.advanceSeconds(20);
+        assertEquals(1, node.metrics.wills.sum());
     }
 
     @ParameterizedTest
@@ -307,6 +357,7 @@ class EvictionTest {
                                         DeclaredQueues.of(),
                                         finalized::get)));
         TestClient.durable(node, "large").subscribeToOwn(101).leave();
+        TestClient.connect(node, "d", Options.DURABLE.will("w", "gone", 60)).vanish();
         node.advanceSeconds(2);
         assertEquals(0, node.metrics.sessionsEvicted.get());
         finalized.set(true);

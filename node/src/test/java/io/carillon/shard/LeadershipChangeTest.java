@@ -25,6 +25,7 @@ import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.SessionBytes;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
@@ -37,6 +38,7 @@ import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionImport;
+import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.SharedSelection;
@@ -73,6 +75,7 @@ class LeadershipChangeTest {
     private final ShardMetrics metrics = new ShardMetrics();
     private final Elsewhere elsewhere = new Elsewhere();
     private final Shards shards;
+    private int offlineMax = Integer.MAX_VALUE;
 
     LeadershipChangeTest() {
         shards =
@@ -88,7 +91,15 @@ class LeadershipChangeTest {
                         null,
                         PublishRights.UNCHANGED,
                         clock,
-                        TestNode.SETTINGS,
+                        SessionQuotaTest.with(
+                                new SessionLimits(
+                                        Long.MAX_VALUE,
+                                        Long.MAX_VALUE,
+                                        65_535,
+                                        false,
+                                        () -> offlineMax,
+                                        1,
+                                        Long.MAX_VALUE)),
                         metrics);
         var _ = shards.open();
         run();
@@ -688,6 +699,25 @@ class LeadershipChangeTest {
         assertTrue(!isAnswered(channel), "the disk does not have it");
         run();
         assertTrue(isAnswered(channel));
+    }
+
+    @Test
+    void theUsageOfEvictedSessionsMovesWithTheLeadership() {
+        offlineMax = 0;
+        shards.execute("anna", attach("anna").attachment(), new Detach(false, -1));
+        run();
+        clock.advanceMillis(2_000);
+        run();
+        long bytes = SessionBytes.ofEvicted(1, 0) + SessionBytes.ofUsage("user");
+        assertEquals(bytes, metrics.sessionBytes.get());
+        log.lose();
+        run();
+        others.answer();
+        run();
+        assertEquals(0, metrics.sessionBytes.get());
+        log.win();
+        run();
+        assertEquals(bytes, metrics.sessionBytes.get());
     }
 
     @Test

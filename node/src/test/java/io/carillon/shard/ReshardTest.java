@@ -186,6 +186,17 @@ class ReshardTest {
     }
 
     @Test
+    void anEvictedWillIsStillPublished() throws IOException {
+        node = TestNode.start(oldShards, TestNode.evicting(TestNode.SETTINGS, 0));
+        TestClient.connect(node, "d", TestClient.Options.DURABLE.will("w", "gone", 60)).vanish();
+        node.advanceSeconds(2);
+        assertEquals(0, reshard().inHeap());
+        TestClient watcher = TestClient.durable(node, "watcher").subscribe("w", QoS.EXACTLY_ONCE);
+        node.advanceSeconds(60);
+        assertEquals(List.of("w=gone"), received(watcher));
+    }
+
+    @Test
     void evictedSessionsStillExpire() throws IOException {
         evictDevices();
         reshard();

@@ -34,7 +34,7 @@ final class SessionQuotaTest {
         node = TestNode.start(4, with(new SessionLimits(bytesMax, userBytesMax, 65_535, false)));
     }
 
-    private static ShardSettings with(SessionLimits limits) {
+    static ShardSettings with(SessionLimits limits) {
         return new ShardSettings(
                 TestNode.SETTINGS.queue(),
                 true,

@@ -62,6 +62,16 @@ class WrongClockTest {
         assertEquals(0, node.metrics.sessionsExpired.sum());
     }
 
+    @Test
+    void aStepForwardDoesNotShortenAWillDelay() {
+        TestClient.connect(node, "w", DURABLE.will("wills", "gone", 1_000)).vanish();
+        node.wall.setAhead(YEAR);
+        node.advanceSeconds(990);
+        assertEquals(0, node.metrics.wills.sum());
+        node.advanceSeconds(20);
+        assertEquals(1, node.metrics.wills.sum());
+    }
+
     /** Nothing ends by a clock that was just set, but a will without a delay asks for no time. */
     @Test
     void aWillWithoutDelayGoesOutAtOnce() {

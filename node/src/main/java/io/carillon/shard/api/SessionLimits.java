@@ -40,7 +40,7 @@ public record SessionLimits(
     public boolean isEvictable(SessionRow row) {
         return row.durable()
                 && !row.live()
-                && !row.hasWill()
+                && (!row.hasWill() || row.willDelaySeconds() > 0)
                 && row.expirySeconds() > 0
                 && QueueKind.isEvictable(row.clientId());
     }

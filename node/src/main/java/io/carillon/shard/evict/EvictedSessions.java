@@ -143,10 +143,12 @@ public final class EvictedSessions {
     }
 
     /**
-     * Loads the next expired sessions, for the host to end them; returns true if there were any.
+     * Loads the next sessions whose will or expiry is due, for the host to act on; returns true if
+     * there were any.
      */
-    public boolean loadExpired() {
+    public boolean loadDue() {
         List<Client> loaded = new ArrayList<>();
+        loadStep(store.withDueWills(LOADS_MAX), loaded::add);
         loadStep(store.expired(LOADS_MAX), loaded::add);
         return !loaded.isEmpty();
     }
@@ -185,6 +187,7 @@ public final class EvictedSessions {
         long nextBroadcast = loadedFanOut.skipPending(session.row().session());
         store.remove(queue.row(), session.subscriptions().values());
         usage.count(-1, session);
+        session.replace(session.row().leavingWill());
         if (session.outbox().isLoaded()) {
             long last = session.outbox().nextSeq() - 1;
             shard.journal().whenDurable(() -> session.outbox().committed(last));

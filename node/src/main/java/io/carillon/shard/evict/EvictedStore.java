@@ -23,6 +23,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
+import io.carillon.shard.will.StoredWills;
 import io.carillon.storage.Cursor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ public final class EvictedStore {
     private long firstExpiry;
 
     private long firstMessageExpiry;
+    private long firstWill;
 
     /** An entry of the filter index. */
     public record Subscribed(String clientId, Subscription subscription) {
@@ -145,6 +147,26 @@ public final class EvictedStore {
                 .toList();
     }
 
+    /** The first clients whose wills are due. Reads nothing until one is. */
+    List<String> withDueWills(int max) {
+        long now = shard.clock().earliestMillis() - totals.clockShiftMillis();
+        if (totals.sessions() == 0 || firstWill > now) {
+            return List.of();
+        }
+        shard.journal().flush();
+        List<Map.Entry<Long, String>> first =
+                scan(
+                        keys.key(EvictedKeys.WILL, firstWill),
+                        keys.end(EvictedKeys.WILL),
+                        max,
+                        EvictedStore::indexEntry);
+        firstWill = first.isEmpty() ? Long.MAX_VALUE : first.getFirst().getKey();
+        return first.stream()
+                .filter(each -> each.getKey() <= now)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     /** The first clients whose queues have expired messages. Reads nothing until one is due. */
     public List<String> withExpiredMessages(int max) {
         if (totals.sessions() == 0 || firstMessageExpiry > shard.clock().earliestMillis()) {
@@ -178,7 +200,7 @@ public final class EvictedStore {
             EvictedRow row =
                     stored(
                             new EvictedRow(
-                                    session.row(),
+                                    StoredWills.read(shard, session.row()),
                                     client.answered,
                                     totals.nextBroadcast(),
                                     queue.messages(),
@@ -190,6 +212,7 @@ public final class EvictedStore {
             rows.addAll(keys.rows(row, session.subscriptions().values()));
             next = next.plus(1, row, session.subscriptions().size());
             firstMessageExpiry = Math.min(firstMessageExpiry, row.expiryMillis());
+            firstWill = Math.min(firstWill, row.session().willAtMillis());
             firstExpiry = Math.min(firstExpiry, row.session().expiresAtMillis());
         }
         append(rows, next);

@@ -129,6 +129,7 @@ public final class Evictor {
 
     private boolean needsLevel3(DurableSession session) {
         return session.subscriptions().size() > SummaryPage.SHORT_FILTERS_MAX
+                || session.row().hasWill()
                 || (shard.settings().sessions().userBytesMax() > 0
                         && session.row().userName() != null);
     }

@@ -66,12 +66,12 @@ final class SessionExpiry {
         for (int i = 0;
                 i < Sweep.CHANGES_MAX && willBytes <= shard.settings().memoryBytesMax();
                 i++) {
-            if (followingClock || !shard.journal().takesMore()) {
+            if (!hasFollowedClock() || !shard.journal().takesMore()) {
                 return;
             }
             String id = deadlines.poll(now);
             if (id == null) {
-                if (!evicted.loadExpired()) {
+                if (!evicted.loadDue()) {
                     return;
                 }
                 break;
@@ -110,7 +110,7 @@ final class SessionExpiry {
             return;
         }
         long now = shard.clock().earliestMillis();
-        if (row.willAtMillis() <= now) {
+        if (row.willAtMillis() <= now && (row.willDelaySeconds() == 0 || hasFollowedClock())) {
             sessions.publishWill(client);
         }
         SessionRow left = client.row();
@@ -172,14 +172,16 @@ final class SessionExpiry {
 
     /** Nothing has before sessions have followed the clock. */
     boolean hasPassed(long deadlineMillis) {
-        return shard.clock().hasPassed(deadlineMillis)
-                && shard.clock().skippedMillis() == skippedMillis
-                && !followingClock;
+        return shard.clock().hasPassed(deadlineMillis) && hasFollowedClock();
+    }
+
+    /** Call it after reading the time: that reading may be the one that accepts a step. */
+    private boolean hasFollowedClock() {
+        return !followingClock && shard.clock().skippedMillis() == skippedMillis;
     }
 
     boolean isClockSteady() {
-        return !followingClock
-                && shard.clock().skippedMillis() == skippedMillis
+        return hasFollowedClock()
                 && shard.now() - shard.clock().earliestMillis() < SKIPPED_MILLIS_MIN;
     }
 }

@@ -72,6 +72,7 @@ enum RowKind {
             case EvictedKeys.FILTER,
                     EvictedKeys.PAGE,
                     EvictedKeys.EXPIRY,
+                    EvictedKeys.WILL,
                     EvictedKeys.MESSAGE_EXPIRY ->
                     DERIVED;
             default -> DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));

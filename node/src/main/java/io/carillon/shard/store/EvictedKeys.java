@@ -43,6 +43,9 @@ public record EvictedKeys(int shard) {
     /** One row: {@link EvictedTotals}. */
     public static final char TOTALS = 't';
 
+    /** Time of a pending will, session number → client ID. From feature level 3. */
+    public static final char WILL = 'w';
+
     /** Expiry time, session number → client ID. */
     public static final char EXPIRY = 'x';
 
@@ -108,25 +111,22 @@ public record EvictedKeys(int shard) {
                             key(FILTER, each.filter().text() + '\0' + session.clientId()),
                             Rows.encode(each)));
         }
-        if (session.expiresAtMillis() != Long.MAX_VALUE) {
-            rows.add(
-                    put(
-                            key(EXPIRY, Keys.of(session.expiresAtMillis(), session.session())),
-                            session.clientId().getBytes(StandardCharsets.UTF_8)));
-        }
+        rows.addAll(deadline(EXPIRY, session.expiresAtMillis(), session));
+        rows.addAll(deadline(WILL, session.willAtMillis(), session));
         return rows;
     }
 
     /** The session's entry in the index of message expiries, if it has one. */
     public List<RowChange> messageExpiry(EvictedRow evicted) {
-        SessionRow session = evicted.session();
-        return evicted.expiryMillis() == Long.MAX_VALUE
+        return deadline(MESSAGE_EXPIRY, evicted.expiryMillis(), evicted.session());
+    }
+
+    private List<RowChange> deadline(char kind, long millis, SessionRow session) {
+        return millis == Long.MAX_VALUE
                 ? List.of()
                 : List.of(
                         put(
-                                key(
-                                        MESSAGE_EXPIRY,
-                                        Keys.of(evicted.expiryMillis(), session.session())),
+                                key(kind, Keys.of(millis, session.session())),
                                 session.clientId().getBytes(StandardCharsets.UTF_8)));
     }
 
