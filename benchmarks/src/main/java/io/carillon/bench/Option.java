@@ -31,6 +31,7 @@ enum Option {
     SUBSCRIBERS("NUMBER", "subscribers", "1"),
     MEMBERS("NUMBER", "members of each shared group", "20"),
     GROUPS("NUMBER", "shared groups, each of which gets all messages", "1"),
+    UNSHARED("", "one backend with a plain subscription, for brokers without $share", ""),
     PERSISTENT("", "gives the members persistent sessions", ""),
     NAME("TEXT", "replaces the run's unique name, as in $share/g0/bench/NAME/+", ""),
     FILTERS("NUMBER", "filters that match nothing, spread over --connections", "20000"),

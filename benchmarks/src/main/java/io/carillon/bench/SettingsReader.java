@@ -36,6 +36,10 @@ final class SettingsReader {
                 && (arguments.isGiven(Option.SECONDS) || arguments.isGiven(Option.WARMUP))) {
             throw new UsageException("--count cannot be combined with --seconds or --warmup");
         }
+        boolean unshared = arguments.isGiven(Option.UNSHARED);
+        if (unshared && arguments.isGiven(Option.MEMBERS)) {
+            throw new UsageException("--unshared cannot be combined with --members");
+        }
         int devices = number(Option.DEVICES, 1, DEVICES_MAX);
         return new Settings(
                 addresses(),
@@ -53,7 +57,8 @@ final class SettingsReader {
                 number(Option.PUBLISHERS, 1, CLIENTS_MAX),
                 number(Option.SUBSCRIBERS, 1, CLIENTS_MAX),
                 number(Option.RATE, arguments.command().needsRate() ? 1 : 0, RATE_MAX),
-                number(Option.MEMBERS, 1, CLIENTS_MAX),
+                unshared ? 1 : number(Option.MEMBERS, 1, CLIENTS_MAX),
+                unshared,
                 number(Option.GROUPS, 1, CLIENTS_MAX),
                 arguments.isGiven(Option.PERSISTENT),
                 number(Option.FILTERS, 1, FILTERS_MAX),

@@ -149,7 +149,7 @@ enum Subcommand {
             case SUBSCRIBERS ->
                     this == FAN_OUT || this == FAN_IN || this == MIXED || this == RETAINED;
             case SESSIONS, DISK -> this == OFFLINE;
-            case DEVICES, RECONNECTS -> this == FLEET;
+            case DEVICES, RECONNECTS, UNSHARED -> this == FLEET;
             case MEMBERS -> this == FLEET || this == SHARED || this == MIXED;
             case PERSISTENT, NAME -> this == SHARED;
             case GROUPS -> this == SHARED || this == MIXED;

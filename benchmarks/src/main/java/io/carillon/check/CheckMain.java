@@ -5,6 +5,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.failover.FailoverMain;
+import io.carillon.check.failover.SecuredMain;
 import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
@@ -98,10 +99,20 @@ public final class CheckMain implements Callable<Integer> {
         CommandLine single = CommandLines.create(new CheckMain(home));
         CommandLine campaign = CommandLines.create(new CampaignMain(home));
         CommandLine failover = CommandLines.create(new FailoverMain(home));
+        CommandLine secured = CommandLines.create(new SecuredMain(home));
         single.getHelpSectionMap()
                 .put(
                         SECTION_KEY_FOOTER,
-                        _ -> "\n" + campaign.getUsageMessage() + "\n" + failover.getUsageMessage());
+                        _ ->
+                                "\n"
+                                        + campaign.getUsageMessage()
+                                        + "\n"
+                                        + failover.getUsageMessage()
+                                        + "\n"
+                                        + secured.getUsageMessage());
+        if (SecuredMain.handles(words)) {
+            return secured.execute(words.toArray(String[]::new));
+        }
         CommandLine chosen =
                 CampaignMain.handles(words)
                         ? campaign

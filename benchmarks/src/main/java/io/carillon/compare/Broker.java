@@ -32,7 +32,9 @@ record Broker(
         /** To show what queues on disk cost. */
         QUEUES,
         /** Each publisher has one subscriber, at QoS 0 or 1. */
-        PAIRS
+        PAIRS,
+        /** Only the fleet with one backend, on three nodes. */
+        REPLICATED
     }
 
     private static final Set<String> PAIRS =
@@ -81,11 +83,12 @@ record Broker(
     }
 
     boolean takes(LoadCase load) {
-        if (load.section().isClustered()) {
-            return !nodes.isEmpty();
+        if (load.section().isClustered() && nodes.isEmpty()) {
+            return false;
         }
         return switch (loads) {
             case ALL -> true;
+            case REPLICATED -> load.section() == Section.REPLICATED;
             case QUEUES -> load.figures().contains(Figure.ENQUEUED);
             case PAIRS -> PAIRS.contains(load.name());
         };

@@ -61,6 +61,7 @@ final class BrokerSetups {
         setups.put("flashmq", this::flashMq);
         setups.put("hivemq", this::hiveMq);
         setups.put("mosquitto", this::mosquitto);
+        setups.put(NatsSetup.NAME, this::nats);
         setups.put("relay", this::relay);
         Set<String> names = options.brokers().isEmpty() ? setups.keySet() : options.brokers();
         if (!setups.keySet().containsAll(names)) {
@@ -178,6 +179,11 @@ final class BrokerSetups {
                 folder,
                 FLASHMQ,
                 List.of(program.toString(), "--config-file", FLASHMQ));
+    }
+
+    private Broker nats() throws InterruptedException {
+        Path program = program(NatsSetup.NAME, "Debian's package is nats-server");
+        return NatsSetup.cluster(project.work(), program, version(program, "--version"));
     }
 
     private Broker hiveMq() throws InterruptedException {

@@ -71,6 +71,8 @@ final class LoadCases {
         loads.addAll(durable());
         loads.addAll(connections());
         loads.addAll(cluster());
+        loads.add(replicated("replicated-200", 200));
+        loads.add(replicated("replicated-2k", 2_000));
         return loads;
     }
 
@@ -93,6 +95,17 @@ final class LoadCases {
                         title + "20,000/s",
                         section,
                         words + " --rate 20000 --reconnects 0"));
+    }
+
+    /** A fleet that NATS can serve: it has no shared subscriptions, and a Raft group per filter. */
+    private LoadCase replicated(String name, int rate) {
+        int devices = quick ? 20 : 200;
+        return LoadCase.timed(
+                name,
+                String.format(Locale.ROOT, "%d devices, %,d/s", devices, rate),
+                Section.REPLICATED,
+                "fleet --unshared --threads 2 --payload 64 --reconnects 0 --connecting 8"
+                        + " --window %s --devices %s --rate %s".formatted(window, devices, rate));
     }
 
     private List<LoadCase> messages() {

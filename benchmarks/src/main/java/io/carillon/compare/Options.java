@@ -60,13 +60,14 @@ final class Options {
             names = "--brokers",
             paramLabel = "LIST",
             description =
-                    "of carillon, artemis, flashmq, hivemq, mosquitto, relay (those installed)")
+                    "of carillon, artemis, flashmq, hivemq, mosquitto, nats-server, relay (those installed)")
     private @Nullable String brokers;
 
     @Option(
             names = "--program",
             paramLabel = "BROKER=FILE",
-            description = "the program of mosquitto or flashmq, in place of the one on the PATH")
+            description =
+                    "the program of mosquitto, flashmq or nats-server, in place of the one on the PATH")
     final Map<String, Path> programs = new LinkedHashMap<>();
 
     @Option(
@@ -105,9 +106,10 @@ final class Options {
         requireRange("--warmup", warmup(), 0, 3_600);
         requireRange("--steady", steady(), 0, 3_600);
         requireRange("--rest", rest(), 0, 3_600);
-        if (!Set.of("mosquitto", "flashmq").containsAll(programs.keySet())) {
+        if (!Set.of("mosquitto", "flashmq", NatsSetup.NAME).containsAll(programs.keySet())) {
             throw new HarnessException(
-                    "--program is for mosquitto and flashmq, not " + programs.keySet());
+                    "--program is for mosquitto, flashmq and nats-server, not "
+                            + programs.keySet());
         }
         requireRange("--window", window, 1, 65_535);
         for (String broker : external) {

@@ -19,7 +19,9 @@ record RunningBroker(Broker broker, ManagedProcess process) implements AutoClose
                 all.add(new RunningBroker(node, new ManagedProcess(node.name(), builder, log)));
             }
             for (RunningBroker each : all) {
-                if (nodes.size() > 1) {
+                if (each.broker.name().equals(NatsSetup.NAME)) {
+                    NatsSetup.awaitReady(each);
+                } else if (nodes.size() > 1) {
                     // A cluster node listens before it serves.
                     each.process.awaitOutput("carillon ready");
                 } else {

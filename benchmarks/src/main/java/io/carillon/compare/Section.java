@@ -4,6 +4,7 @@ package io.carillon.compare;
 enum Section {
     FLEET("Device fleet, one node"),
     FLEET_CLUSTER("Device fleet, three nodes"),
+    REPLICATED("Device fleet with one backend, three nodes"),
     TRANSIENT("Messages to connected subscribers"),
     LATENCY("Latency at a fixed rate"),
     DURABLE("Messages on disk"),
@@ -18,7 +19,7 @@ enum Section {
     }
 
     boolean isClustered() {
-        return this == CLUSTER || this == FLEET_CLUSTER;
+        return this == CLUSTER || this == FLEET_CLUSTER || this == REPLICATED;
     }
 
     String title() {

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * A certificate of its own for 127.0.0.1, ECDSA on P-256, in the two forms that brokers read: PEM
  * files and a key store.
  */
-final class TlsFiles {
-    static final String CERTIFICATE = "server.pem";
-    static final String KEY = "server.key";
+public final class TlsFiles {
+    public static final String CERTIFICATE = "server.pem";
+    public static final String KEY = "server.key";
     static final String KEY_STORE = "server.p12";
 
     /** Guards nothing: the key is for one run on this machine. */
@@ -31,7 +31,7 @@ final class TlsFiles {
     private TlsFiles() {}
 
     /** Makes the three files in that folder by the JDK's keytool. */
-    static void make(Path folder) throws InterruptedException {
+    public static void make(Path folder) throws InterruptedException {
         try {
             Files.createDirectories(folder);
             Files.deleteIfExists(folder.resolve(KEY_STORE));

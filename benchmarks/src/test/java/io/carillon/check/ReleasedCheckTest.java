@@ -4,6 +4,7 @@ import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.failover.FailoverMain;
+import io.carillon.check.failover.SecuredMain;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
@@ -31,6 +32,9 @@ final class ReleasedCheckTest {
                 CommandFacts.of(
                         "carillon-check, for failover:",
                         CommandLines.create(new FailoverMain(HOME))));
+        facts.addAll(
+                CommandFacts.of(
+                        "carillon-check, secured:", CommandLines.create(new SecuredMain(HOME))));
         for (FaultKind kind : FaultKind.values()) {
             facts.add("carillon-check --faults takes: " + kind.label());
         }

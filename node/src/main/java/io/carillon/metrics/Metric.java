@@ -264,6 +264,10 @@ public enum Metric {
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),
 
     LOG_COMMITTED(COUNTER, "log.records", "Records made durable"),
+    RAFT_ENTRIES(
+            COUNTER,
+            "raft.entries",
+            "Raft entries with records that this node committed as leader; 0 on a standalone node"),
     LOG_SYNCS(COUNTER, "log.syncs", "Disk syncs (fsync)"),
     LOG_UNCOMMITTED_BYTES(GAUGE, "log.uncommitted.bytes", "Bytes written but not yet durable"),
 
@@ -282,6 +286,7 @@ public enum Metric {
     STORE_COMPACTIONS(GAUGE, "store.compactions", "Running compactions"),
     STORE_COMPACTION_PENDING_BYTES(
             GAUGE, "store.compaction.pending.bytes", "Bytes pending compaction"),
+    STORE_WRITES(COUNTER, "store.writes", "Batches written to the store (RocksDB)"),
     STORE_WRITES_SLOWED(
             GAUGE,
             "store.writes.slowed",

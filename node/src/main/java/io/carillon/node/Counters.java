@@ -253,6 +253,7 @@ final class Counters {
 
     private static void log(BrokerMetrics.Builder metrics, Deployment log) {
         metrics.read(Metric.LOG_COMMITTED, () -> log.logStats().committedRecords())
+                .read(Metric.RAFT_ENTRIES, () -> log.logStats().committedEntries())
                 .read(Metric.LOG_SYNCS, () -> log.logStats().syncs().read().count())
                 .read(Metric.LOG_UNCOMMITTED_BYTES, () -> log.logStats().uncommittedBytes());
     }

@@ -79,7 +79,7 @@ final class MetricsPage {
                         deliveryLoops,
                         new ShardMetrics(),
                         Stream.empty(),
-                        () -> new LogStats(new Durations(), 0, 0),
+                        () -> new LogStats(new Durations(), 0, 0, 0),
                         loopDelays));
         tables.add(CertificateMetrics.revocationLists(() -> Collections.singletonMap(ANY, null)));
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));

@@ -92,7 +92,9 @@ final class Fleet implements AutoCloseable {
 
     /** They share one loop, because the group's delivery check is not thread-safe. */
     private List<Subscriber> backends(List<Publisher> devices) {
-        String filter = "$share/backends/" + DeviceTopics.allTelemetry(run.topic(""));
+        String filter =
+                (settings.unshared() ? "" : "$share/backends/")
+                        + DeviceTopics.allTelemetry(run.topic(""));
         int span =
                 TrafficBuilder.trackedNumbers(LAG_SECONDS_MAX * settings.rate() / devices.size());
         SharedDeliveryCheck check = SharedDeliveryCheck.first(devices.size(), span);

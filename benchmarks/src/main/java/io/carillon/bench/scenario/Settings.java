@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param sessions of each topic of the offline scenario
  * @param rate messages per second of all publishers together; 0 for as many as the windows let
  * @param members of each shared group
+ * @param unshared whether the fleet's only backend has a plain subscription
  * @param groups shared groups
  * @param persistent whether their members have persistent sessions
  * @param filters that match nothing, of the wildcards scenario
@@ -50,6 +51,7 @@ public record Settings(
         int subscribers,
         int rate,
         int members,
+        boolean unshared,
         int groups,
         boolean persistent,
         int filters,

@@ -238,7 +238,7 @@ final class FailoverRun implements AutoCloseable {
     }
 
     /** With the time of day, to find the moment in the nodes' logs. */
-    private static void log(String line) {
+    static void log(String line) {
         System.out.printf("%tT.%<tL %s%n", LocalTime.now(ZoneOffset.UTC), line);
     }
 

@@ -19,5 +19,6 @@ record StepLimits(
     static final StepLimits KILL = new StepLimits(true, 5_000, 2, ANY, 0);
     static final StepLimits PLANNED = new StepLimits(true, 2_000, ANY, ANY, 0);
     static final StepLimits SLOW = new StepLimits(true, ANY, ANY, 250, 15);
+    static final StepLimits UNTIMED = new StepLimits(true, ANY, ANY, ANY, 0);
     static final StepLimits KILL_ALL = new StepLimits(false, ANY, ANY, ANY, 0);
 }

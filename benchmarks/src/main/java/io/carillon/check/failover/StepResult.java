@@ -108,6 +108,14 @@ final class StepResult implements Consumer<Event> {
     }
 
     synchronized List<String> figures(int survivors, Event.FleetSettled fleet) {
+        List<String> lines = clientFigures(survivors, fleet);
+        lines.add(
+                "leaders in turn: %d; by shard %s; %d elections won"
+                        .formatted(mostLeaders(), leadersByShard, elections));
+        return lines;
+    }
+
+    synchronized List<String> clientFigures(int survivors, Event.FleetSettled fleet) {
         List<String> lines = new ArrayList<>();
         if (limits.hasSurvivors()) {
             lines.add(
@@ -130,9 +138,6 @@ final class StepResult implements Consumer<Event> {
                     "%d sessions resumed: longest %d ms from the first attempt; the last %d ms after the fault"
                             .formatted(served, longestReconnectMillis, lastServedMillis));
         }
-        lines.add(
-                "leaders in turn: %d; by shard %s; %d elections won"
-                        .formatted(mostLeaders(), leadersByShard, elections));
         lines.add("false wills: %d of %d wills".formatted(falseWills.size(), wills));
         lines.add(
                 "acknowledged but not received: %d of %d messages"

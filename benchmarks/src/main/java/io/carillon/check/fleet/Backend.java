@@ -40,7 +40,19 @@ final class Backend extends FleetClient {
         this.wills = wills;
     }
 
-    private static String idInShard(FleetTopics topics, int shard) {
+    /** Sends a command, unless the backend is offline or its window is full. */
+    void command(int device) {
+        if (canPublish()) {
+            int command = reports.next();
+            publish(
+                    topics.device(device, FleetTopics.COMMAND),
+                    topics.profile().encode(command),
+                    false,
+                    () -> reports.acknowledge(command));
+        }
+    }
+
+    static String idInShard(FleetTopics topics, int shard) {
         for (int i = 0; ; i++) {
             String id = topics.prefix() + "-backend-" + i;
             if (Shards.number(id, COUNT) == shard) {
@@ -61,7 +73,7 @@ final class Backend extends FleetClient {
     void onMessage(Message message) {
         ByteBuffer payload = ByteBuffer.wrap(message.payload());
         if (message.topic().name().endsWith(FleetTopics.REPORT)) {
-            reports.receive(payload.getInt());
+            reports.receive(topics.profile().decode(message.payload()));
         } else if (payload.remaining() == Device.WILL_BYTES) {
             wills.arrived(payload.getInt(), context.nanos());
         }

@@ -20,7 +20,6 @@ final class Device extends FleetClient {
     /** A will's payload is the number of its connection. */
     static final int WILL_BYTES = Integer.BYTES;
 
-    private static final int REPORT_BYTES = 64;
     private static final byte[] ONLINE = "online".getBytes(StandardCharsets.UTF_8);
 
     private final int number;
@@ -38,7 +37,7 @@ final class Device extends FleetClient {
             WillTracker wills) {
         super(
                 context,
-                topics.prefix() + "-" + number,
+                topics.deviceId(number),
                 number % 2 == 0 ? MqttVersion.V3_1_1 : MqttVersion.V5,
                 homeNode);
         this.number = number;
@@ -55,7 +54,7 @@ final class Device extends FleetClient {
     void report() {
         if (canPublish()) {
             int report = reports.next();
-            byte[] payload = ByteBuffer.allocate(REPORT_BYTES).putInt(report).array();
+            byte[] payload = topics.profile().encode(report);
             publish(
                     topics.device(number, FleetTopics.REPORT),
                     payload,
@@ -79,7 +78,11 @@ final class Device extends FleetClient {
 
     @Override
     void onMessage(Message message) {
-        hasBroadcast = true;
+        if (message.topic().name().endsWith(FleetTopics.COMMAND)) {
+            reports.receive(topics.profile().decode(message.payload()));
+        } else {
+            hasBroadcast = true;
+        }
     }
 
     @Override

@@ -12,11 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Takes a fleet through a run. Called by the run's thread; the clients run on the event loop. */
 public final class Fleet {
 
     private static final int WARM_UP_WINDOW = 1_000;
+    private static final int REPORTS_PER_COMMAND = 10;
     private static final int TICK_MILLIS = 10;
     private static final int OFFLINE_SAMPLE = 200;
     private static final int POLL_MILLIS = 250;
@@ -45,9 +47,18 @@ public final class Fleet {
      * @param shared whether the brokers support shared subscriptions; if not, there is one backend
      */
     public Fleet(LoadContext context, FleetSize size, boolean shared, Consumer<String> log) {
+        this(context, size, FleetProfile.PLAIN, shared, log);
+    }
+
+    public Fleet(
+            LoadContext context,
+            FleetSize size,
+            FleetProfile profile,
+            boolean shared,
+            Consumer<String> log) {
         this.context = context;
         this.size = size;
-        this.topics = new FleetTopics(context.run() + "-fleet");
+        this.topics = FleetTopics.of(context.run(), profile);
         this.bulk = new BulkRunner(context, log);
         this.wills = new WillTracker(context::record);
         this.nodes = context.brokers().present().size();
@@ -61,6 +72,16 @@ public final class Fleet {
         }
         online.addAll(backends);
         online.addAll(devices.subList(0, size.connected()));
+    }
+
+    public static Stream<String> deviceIds(String run, int devices) {
+        return IntStream.range(0, devices)
+                .mapToObj(FleetTopics.of(run, FleetProfile.SECURED)::deviceId);
+    }
+
+    public static Stream<String> backendIds(String run) {
+        FleetTopics topics = FleetTopics.of(run, FleetProfile.SECURED);
+        return IntStream.range(0, Backend.COUNT).mapToObj(i -> Backend.idInShard(topics, i));
     }
 
     private Device device(int number) {
@@ -111,10 +132,21 @@ public final class Fleet {
 
     /** Connects the other devices, and delivers the initial reports and one broadcast. */
     public void connectAndAge() throws InterruptedException {
+        connect();
+        age();
+    }
+
+    /** Connects the backends and the devices that stay connected. */
+    public void connect() throws InterruptedException {
         var _ = checkTimeouts(online);
         List<Device> connected = devices.subList(0, size.connected());
         bulk.forEach("devices connected", connected, FleetClient::connect);
         bulk.forEach("backends connected", backends, FleetClient::connect);
+    }
+
+    /** Delivers the initial reports and one broadcast. */
+    public void age() throws InterruptedException {
+        List<Device> connected = devices.subList(0, size.connected());
 
         traffic =
                 every(
@@ -166,7 +198,42 @@ public final class Fleet {
     private void report(long count) {
         for (long i = 0; i < count; i++) {
             devices.get((int) (turns++ % size.connected())).report();
+            if (topics.profile() == FleetProfile.SECURED && turns % REPORTS_PER_COMMAND == 0) {
+                int device = (int) (turns / REPORTS_PER_COMMAND % size.connected());
+                backendOf(device).command(device);
+            }
         }
+    }
+
+    private Backend backendOf(int device) {
+        return backends.get(device % backends.size());
+    }
+
+    /**
+     * Sends a report from every connected device and a command to it. {@link #settle} verifies
+     * them.
+     */
+    public void probeAll() throws InterruptedException {
+        AtomicInteger next = new AtomicInteger();
+        Future<?> probes = every(TICK_MILLIS, () -> next.set(probeFrom(next.get())));
+        try {
+            bulk.await("devices probed", size.connected(), next::get);
+        } finally {
+            probes.cancel(false);
+        }
+    }
+
+    /** Returns the first device that has to wait for a connection or a window. */
+    private int probeFrom(int first) {
+        int next = first;
+        while (next < size.connected()
+                && devices.get(next).canPublish()
+                && backendOf(next).canPublish()) {
+            devices.get(next).report();
+            backendOf(next).command(next);
+            next++;
+        }
+        return next;
     }
 
     /** Spreads the connections evenly again, after a fault has moved some. */

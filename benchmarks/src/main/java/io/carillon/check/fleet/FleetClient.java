@@ -242,8 +242,8 @@ abstract class FleetClient implements BrokerConnection.Listener {
                         deleting,
                         KEEP_ALIVE_SECONDS,
                         deleting ? null : will(opened),
-                        null,
-                        null,
+                        context.security().userName(id),
+                        context.security().password(id),
                         deleting ? ConnectProperties.DEFAULT : PERSISTENT));
     }
 

@@ -2,7 +2,9 @@ package io.carillon.check.fleet;
 
 import java.util.BitSet;
 
-/** Tracks which reports were acknowledged and received, in two bits each. One thread. */
+/**
+ * Tracks which reports and commands were acknowledged and received, in two bits each. One thread.
+ */
 final class ReportLedger {
     private final BitSet acknowledged = new BitSet();
     private final BitSet received = new BitSet();
@@ -30,7 +32,7 @@ final class ReportLedger {
         return to - from - acknowledged.get(from, to).cardinality();
     }
 
-    /** Counts the reports in a range that have a PUBACK but reached no backend. */
+    /** Counts the reports in a range that have a PUBACK but were not received. */
     int missing(int from, int to) {
         BitSet missing = acknowledged.get(from, to);
         missing.andNot(received.get(from, to));

@@ -25,6 +25,7 @@ public final class LoadContext implements AutoCloseable {
     private final Brokers brokers;
     private final Consumer<Event> history;
     private final long expiryMillis;
+    private final ClientSecurity security;
     private final long beganNanos = System.nanoTime();
     private final MultiThreadIoEventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -44,6 +45,16 @@ public final class LoadContext implements AutoCloseable {
      *     than the run; 0 if none has one
      */
     public LoadContext(String run, Brokers brokers, Consumer<Event> history, long expiryMillis) {
+        this(run, brokers, history, expiryMillis, ClientSecurity.NONE);
+    }
+
+    public LoadContext(
+            String run,
+            Brokers brokers,
+            Consumer<Event> history,
+            long expiryMillis,
+            ClientSecurity security) {
+        this.security = security;
         this.run = run;
         this.brokers = brokers;
         this.history = history;
@@ -56,6 +67,10 @@ public final class LoadContext implements AutoCloseable {
 
     public Brokers brokers() {
         return brokers;
+    }
+
+    public ClientSecurity security() {
+        return security;
     }
 
     public EventLoop loop() {
@@ -133,7 +148,7 @@ public final class LoadContext implements AutoCloseable {
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(connection)
+                .handler(security.transport().wrap(connection, brokers.address(node)))
                 .connect(brokers.address(node))
                 .addListener(
                         done -> {

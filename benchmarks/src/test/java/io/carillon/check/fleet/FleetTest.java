@@ -9,6 +9,7 @@ import io.carillon.check.load.Brokers;
 import io.carillon.check.load.LoadContext;
 import io.carillon.config.ConfigReader;
 import io.carillon.node.Broker;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,11 @@ class FleetTest {
             assertEquals(100, prepared.sent());
             assertEquals(List.of(), prepared.problems());
 
+            fleet.probeAll();
+            Event.FleetSettled probed = fleet.settle(DEADLINE_MILLIS);
+            assertEquals(8, probed.sent());
+            assertEquals(List.of(), probed.problems());
+
             ClientImpact impact = new ClientImpact(0);
             fleet.startMeasuring(-1, impact);
             Device twin =
@@ -61,7 +67,7 @@ class FleetTest {
                             context,
                             1,
                             0,
-                            new FleetTopics("run-fleet"),
+                            FleetTopics.of("run", FleetProfile.PLAIN),
                             new ReportLedger(),
                             new WillTracker(_ -> {}));
             context.onLoop(twin::delete).get(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
@@ -93,6 +99,17 @@ class FleetTest {
                         new Event.DeviceWill(9, "lost", 1, 5)),
                 List.copyOf(events));
         assertEquals(List.of("open"), probed);
+    }
+
+    @Test
+    void aSecuredPayloadIsOneKilobyteOfJsonWithItsNumber() {
+        for (int number : List.of(0, 12_345, Integer.MAX_VALUE)) {
+            byte[] payload = FleetProfile.SECURED.encode(number);
+            String json = new String(payload, StandardCharsets.UTF_8);
+            assertEquals(1_024, payload.length);
+            assertTrue(json.matches("\\{\"seq\":\\d+(,\"\\w+\":\\d+)+ *}"), json);
+            assertEquals(number, FleetProfile.SECURED.decode(payload));
+        }
     }
 
     @Test

@@ -161,7 +161,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     /** Counters for metrics. Any thread. */
     public LogStats stats() {
-        return new LogStats(disk.syncs(), committedRecords.sum(), uncommittedBytes.get());
+        return new LogStats(disk.syncs(), committedRecords.sum(), 0, uncommittedBytes.get());
     }
 
     /**

@@ -53,6 +53,7 @@ public final class StoreMetrics {
                         Metric.STORE_WRITES_SLOWED,
                         () -> store.read(RocksFigure.DELAYED_WRITE_RATE) > 0 ? 1 : 0)
                 .read(Metric.STORE_FAILED, () -> store.failure() == null ? 0 : 1)
+                .read(Metric.STORE_WRITES, store::writes)
                 .read(Metric.STORE_BYTES, store::diskBytes)
                 .read(Metric.DISK_FREE_BYTES, () -> disk.toFile().getUsableSpace())
                 .read(Metric.DISK_FREE_MIN_BYTES, () -> freeMin)

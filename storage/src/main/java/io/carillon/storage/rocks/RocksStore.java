@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -47,6 +48,7 @@ public final class RocksStore implements Store {
     private final boolean isNew;
     private boolean closed;
     private final WriteStall stall;
+    private final LongAdder writes = new LongAdder();
     private volatile boolean shortOfSpace;
 
     /** Lets closing cancel a compaction instead of waiting for it. */
@@ -149,6 +151,11 @@ public final class RocksStore implements Store {
         }
     }
 
+    /** The batches written since the store was opened. */
+    public long writes() {
+        return writes.sum();
+    }
+
     @Override
     public Batch newBatch() {
         return new RocksBatch(db::id);
@@ -164,6 +171,7 @@ public final class RocksStore implements Store {
         try (WriteBatch copy = new WriteBatch(changes.serialized())) {
             checkWell();
             db.rocks().write(tuning.write(), copy);
+            writes.increment();
             if (!changes.rangeDeleted().isEmpty()) {
                 rangeDeleted.addAll(changes.rangeDeleted());
             }

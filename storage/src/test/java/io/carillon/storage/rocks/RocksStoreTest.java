@@ -50,6 +50,17 @@ class RocksStoreTest extends StoreContract {
     }
 
     @Test
+    void countsOneWritePerBatchAndNoneForAnEmptyOne() {
+        try (Batch batch = store.newBatch()) {
+            store.write(batch);
+            batch.put(A, bytes("a"), bytes("1"));
+            batch.put(B, bytes("b"), bytes("2"));
+            store.write(batch);
+        }
+        assertEquals(1, ((RocksStore) store).writes());
+    }
+
+    @Test
     void aCursorSkipsNoTombstonesOutsideItsBounds() {
         try (Batch batch = store.newBatch()) {
             for (int i = 0; i < 1_000; i++) {

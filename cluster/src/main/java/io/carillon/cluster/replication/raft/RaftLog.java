@@ -405,6 +405,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return new LogStats(
                 shared.disk().syncs(),
                 shared.backlog().committedRecords(),
+                shared.backlog().committedEntries(),
                 shared.backlog().bytes());
     }
 

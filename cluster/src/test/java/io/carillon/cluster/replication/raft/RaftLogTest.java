@@ -51,6 +51,7 @@ class RaftLogTest {
         for (TestGroup.Node node : trio.nodes) {
             // The entry; nobody waits for what it changes.
             assertEquals(1, node.store.syncs() - before.get(node.number), node.id.name());
+            assertEquals(node.equals(leader) ? 1 : 0, node.log.stats().committedEntries());
         }
         assertEquals(4, leader.committed);
     }

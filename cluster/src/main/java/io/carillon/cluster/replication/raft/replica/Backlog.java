@@ -11,6 +11,7 @@ public final class Backlog {
     private final LargeWrites largeWrites;
     private final AtomicLong bytes = new AtomicLong();
     private final LongAdder committedRecords = new LongAdder();
+    private final LongAdder committedEntries = new LongAdder();
 
     public Backlog(RaftSettings.Bounds bounds, LargeWrites largeWrites) {
         this.largeWrites = largeWrites;
@@ -29,6 +30,7 @@ public final class Backlog {
     void committed(int records, long less) {
         bytes.addAndGet(-less);
         committedRecords.add(records);
+        committedEntries.increment();
     }
 
     void discarded(long less) {
@@ -41,6 +43,10 @@ public final class Backlog {
 
     public long committedRecords() {
         return committedRecords.sum();
+    }
+
+    public long committedEntries() {
+        return committedEntries.sum();
     }
 
     public boolean congested() {

@@ -1,0 +1,84 @@
+package io.carillon.check.failover;
+
+import io.carillon.bench.transport.TlsSettings;
+import io.carillon.bench.transport.Transport;
+import io.carillon.bench.transport.TransportException;
+import io.carillon.bench.transport.TransportSettings;
+import io.carillon.check.fleet.Fleet;
+import io.carillon.check.load.ClientSecurity;
+import io.carillon.compare.TlsFiles;
+import io.carillon.testing.Commands;
+import io.carillon.testing.cluster.ClusterNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The certificates, stored users and ACL rules of the secured fleet, with their files. */
+record SecuredSetup(Path directory) {
+    static final int TLS_PORT = 8883;
+
+    private static final String SECRETS = "secrets.csv";
+    private static final int ADMIN_SECONDS = 900;
+
+    /** Creates the certificates, and returns the node settings that use them. */
+    List<String> createCertificates(boolean clustered) throws InterruptedException {
+        Path listener = directory.resolve("listener");
+        TlsFiles.make(listener);
+        List<String> settings = new ArrayList<>();
+        settings.add("listeners.tls.type=mqtts");
+        settings.add("listeners.tls.bind=" + ClusterNode.HOST + ":" + TLS_PORT);
+        settings.add("listeners.tls.tls.certificate=" + listener.resolve(TlsFiles.CERTIFICATE));
+        settings.add("listeners.tls.tls.privateKey=" + listener.resolve(TlsFiles.KEY));
+        if (clustered) {
+            Path peers = directory.resolve("peers");
+            TlsFiles.make(peers);
+            settings.add("cluster.tls.authority=" + peers.resolve(TlsFiles.CERTIFICATE));
+            settings.add("cluster.tls.certificate=" + peers.resolve(TlsFiles.CERTIFICATE));
+            settings.add("cluster.tls.privateKey=" + peers.resolve(TlsFiles.KEY));
+        }
+        return settings;
+    }
+
+    /** Stores a user for each client, and denies whatever the fleet does not need. */
+    void createUsers(ClusterNode node, List<String> generators, int devicesEach)
+            throws IOException {
+        List<String> users = new ArrayList<>(List.of("name,groups"));
+        for (String generator : generators) {
+            Fleet.deviceIds(generator, devicesEach).forEach(id -> users.add(id + ",devices"));
+            Fleet.backendIds(generator).forEach(id -> users.add(id + ",backends"));
+        }
+        Files.write(directory.resolve("users.csv"), users);
+        Files.deleteIfExists(directory.resolve(SECRETS));
+        carillonctl(node, "user import users.csv --generate " + SECRETS);
+        carillonctl(node, "acl allow all +/dev/%u/# --group devices");
+        carillonctl(node, "acl allow subscribe +/all --group devices");
+        carillonctl(node, "acl allow all +/dev/# +/all --group backends");
+        carillonctl(node, "access set --anonymous deny --default deny");
+    }
+
+    private void carillonctl(ClusterNode node, String arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(node.program().toAbsolutePath().resolveSibling("carillonctl").toString());
+        command.add("--address=" + node.adminAddress());
+        command.add("--token-file=" + node.dataDir().resolve("admin.token"));
+        command.add("--timeout=" + ADMIN_SECONDS);
+        command.addAll(List.of(arguments.split(" ")));
+        Commands.runIn(directory, ADMIN_SECONDS, command);
+    }
+
+    /** Clients skip certificate verification, which would take CPU from the nodes. */
+    ClientSecurity clientSecurity() throws IOException, TransportException {
+        Map<String, String> secrets = new HashMap<>();
+        for (String line : Files.readAllLines(directory.resolve(SECRETS))) {
+            String[] cells = line.split(",", 2);
+            secrets.put(cells[0], cells[1]);
+        }
+        TlsSettings tls =
+                new TlsSettings("TLSv1.3", List.of("X25519"), null, true, null, null, false);
+        return new ClientSecurity(Transport.of(new TransportSettings(tls, null)), secrets);
+    }
+}
