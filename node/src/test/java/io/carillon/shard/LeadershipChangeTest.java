@@ -24,6 +24,7 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.SessionCommand;
@@ -266,6 +267,18 @@ class LeadershipChangeTest {
         others.answer();
         run();
         assertNull(found());
+    }
+
+    @Test
+    void messagesForTheNextLeaderAreNotCountedAsRejected() {
+        Publication message = TestNode.publication(TOPIC.name(), "x", QoS.AT_LEAST_ONCE, true);
+        List<PublishOutcome> outcomes = new ArrayList<>();
+        log.pause();
+        run();
+        shards.retain(message, outcomes::add);
+        run();
+        assertEquals(List.of(PublishOutcome.NotLeader.NOT_LEADER), outcomes);
+        assertEquals(0, metrics.refused.sum());
     }
 
     @Test

@@ -213,8 +213,10 @@ public final class QueueWriter {
 
     /** Rejects a message for which there is no room. */
     public void refuse(Publication publication, Targets targets, @Nullable Receipt receipt) {
-        shard.metrics().refused.increment();
-        placement.refused(publication, targets);
+        if (!shard.journal().isLost()) { // else the next leader stores it
+            shard.metrics().refused.increment();
+            placement.refused(publication, targets);
+        }
         done(receipt, rejection());
     }
 

@@ -73,7 +73,9 @@ public final class RetainedStore {
     public void retain(Publication publication, @Nullable Receipt receipt) {
         Message message = publication.message();
         if (!shard.journal().takesMore()) {
-            shard.metrics().refused.increment();
+            if (!shard.journal().isLost()) { // else the next leader stores it
+                shard.metrics().refused.increment();
+            }
             done(receipt, shard.journal().failure());
             return;
         }
