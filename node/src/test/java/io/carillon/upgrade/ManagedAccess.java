@@ -62,9 +62,15 @@ final class ManagedAccess implements Part {
         Files.writeString(exported(nodes), nodes.command(EXPORT));
     }
 
+    /** Earlier releases do not mark the start and end of an export. */
+    private static String unmarked(String export) {
+        return export.replace("# carillonctl export: incomplete without its end marker\n", "")
+                .replace("# end of export\n", "");
+    }
+
     @Override
     public void find(Nodes nodes) throws IOException {
-        assertEquals(Files.readString(exported(nodes)), nodes.command(EXPORT));
+        assertEquals(unmarked(Files.readString(exported(nodes))), unmarked(nodes.command(EXPORT)));
         assertTrue(nodes.tryToConnect(login("press-8")).answer().isError());
         PacketClient press = nodes.connect(login("press-7"));
         press.publish("presses/press-7", "allowed");
