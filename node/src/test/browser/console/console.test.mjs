@@ -23,6 +23,7 @@ async function open(page, options) {
 }
 
 before(async () => {
+  plant.certificateDays = 9;
   await plant.start();
   publisher = await plant.connect('v5', { node: 1 });
   await plant.connect('v311', { protocolVersion: 4 });
@@ -85,7 +86,8 @@ test('a password login survives a reload, works on every node, and ends with a l
 test('the overview has nodes, shards and charts, also after a reload', async () => {
   const tab = await open('');
   await tab.reload();
-  await sees(tab, 'Healthy');
+  await sees(tab, 'Needs attention');
+  await sees(tab, 'is valid only until');
   await sees(tab, '3 of 3');
   await sees(tab, '6 of 6');
   await tab.getByRole('img', { name: /connections: now [1-9]/ }).waitFor();

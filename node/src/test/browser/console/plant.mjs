@@ -23,6 +23,7 @@ export class Plant {
   folder = mkdtempSync(join(tmpdir(), 'carillon-console-'));
   /** What the sink's web service answers, and has got. */
   target = { status: 200, bodies: [] };
+  certificateDays = 90;
   #clients = [];
   #service = createServer(async (request, response) => {
     this.target.bodies.push(Buffer.concat(await request.toArray()).toString());
@@ -37,8 +38,8 @@ export class Plant {
     writeFileSync(join(this.folder, 'tokens'), ROLES.map((role) => `${role}-token ${role} ${digest(role)}\n`).join(''));
     writeFileSync(join(this.folder, 'users'), '');
     this.target.url = `http://${this.host}:${this.#service.address().port}/alarms`;
-    const request =
-      'req -x509 -newkey rsa:2048 -nodes -days 9 -subj /CN=broker.example -addext subjectAltName=DNS:broker.example';
+    const subject = '-subj /CN=broker.example -addext subjectAltName=DNS:broker.example';
+    const request = `req -x509 -newkey rsa:2048 -nodes -days ${this.certificateDays} ${subject}`;
     execFileSync('openssl', `${request} -keyout tls.key -out tls.pem`.split(' '), { cwd: this.folder, stdio: 'pipe' });
     const settings = [
       `admin.tokens=${join(this.folder, 'tokens')}`,
