@@ -86,7 +86,7 @@ try {
     prepare: (tab) => fill(tab, { Name: 'history', Topics: 'plant/#' }),
   });
   await draw('audit', 'audit', 'CreateUser', { viewport });
-  await draw('listeners', 'listeners', 'expires in', { viewport });
+  await draw('listeners', 'listeners', 'CN=broker.example', { viewport });
 } finally {
   await plant.close();
 }
