@@ -321,7 +321,10 @@ public final class Broker implements AutoCloseable {
                                 listenCounts));
         opened.set(open);
         certificates.include(open);
-        telemetry.show(List.of(CertificateMetrics.revocationLists(certificates::revocationLists)));
+        if (telemetry.page().isPresent()) {
+            telemetry.show(
+                    List.of(CertificateMetrics.revocationLists(certificates::revocationLists)));
+        }
         telemetry.ready(certificates::expiries);
         parts.add(
                 "readiness",
