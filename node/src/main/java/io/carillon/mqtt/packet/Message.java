@@ -9,8 +9,8 @@ import java.util.Arrays;
  *
  * @param payload the application's bytes, never written to once the message is made
  * @param expiresAtMillis when it expires, in milliseconds since the epoch, or {@link #NEVER}
- * @param arrival when it came, for the few messages that are timed until their delivery: a number
- *     that whoever times understands. 0 for all others. It is neither stored nor compared
+ * @param arrival an opaque timestamp if its delivery latency is sampled, or else 0; it is neither
+ *     stored nor compared
  */
 public record Message(
         Topic topic,
