@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.stream.StreamCatalog;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,7 +17,8 @@ public record ShardFeatures(
         SharedSettings shared,
         DeclaredQueues workQueues,
         BooleanSupplier level3,
-        long reserveBytes) {
+        long reserveBytes,
+        StreamCatalog streams) {
     public static final ShardFeatures NONE =
             new ShardFeatures(
                     DelaySettings.OFF, () -> false, false, SharedSettings.OFF, DeclaredQueues.of());
@@ -40,6 +42,31 @@ public record ShardFeatures(
             DeclaredQueues workQueues,
             BooleanSupplier level3) {
         this(delayed, presence, sparkplug, shared, workQueues, level3, 1L << 30);
+    }
+
+    /** Without streams. */
+    public ShardFeatures(
+            DelaySettings delayed,
+            BooleanSupplier presence,
+            boolean sparkplug,
+            SharedSettings shared,
+            DeclaredQueues workQueues,
+            BooleanSupplier level3,
+            long reserveBytes) {
+        this(
+                delayed,
+                presence,
+                sparkplug,
+                shared,
+                workQueues,
+                level3,
+                reserveBytes,
+                StreamCatalog.of());
+    }
+
+    public ShardFeatures withStreams(StreamCatalog catalog) {
+        return new ShardFeatures(
+                delayed, presence, sparkplug, shared, workQueues, level3, reserveBytes, catalog);
     }
 
     public boolean atLevel3() {

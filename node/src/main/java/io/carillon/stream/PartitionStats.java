@@ -1,0 +1,15 @@
+package io.carillon.stream;
+
+/**
+ * The size of one partition. The times are 0 while it is empty.
+ *
+ * @param appended all messages that it ever stored, which is also its next offset
+ */
+public record PartitionStats(
+        StreamId stream,
+        int partition,
+        long messages,
+        long bytes,
+        long oldestMillis,
+        long newestMillis,
+        long appended) {}

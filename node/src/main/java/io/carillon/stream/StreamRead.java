@@ -1,0 +1,113 @@
+package io.carillon.stream;
+
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.Arrays;
+
+/**
+ * A request for one page of a stream.
+ *
+ * @param position by partition: the first offset to read, or with {@code newestFirst} the offset
+ *     after it, or {@link #START}. Never modified
+ * @param sinceMillis the earliest arrival time, inclusive
+ * @param untilMillis the latest, exclusive
+ * @param bytesMax the page's first message may exceed it
+ * @param waitMillis how long to wait for a match at the end; only oldest first and without an upper
+ *     time bound
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record StreamRead(
+        StreamId stream,
+        TopicFilter filter,
+        long[] position,
+        long sinceMillis,
+        long untilMillis,
+        boolean newestFirst,
+        int messagesMax,
+        int bytesMax,
+        long waitMillis) {
+
+    /** Wherever the time range begins in the direction of the read. */
+    public static final long START = -1;
+
+    public StreamRead {
+        if (position.length != stream.partitions()
+                || Arrays.stream(position).anyMatch(offset -> offset < START)) {
+            throw new IllegalArgumentException(
+                    "the position does not belong to stream " + stream.name());
+        }
+        messagesMax = Math.clamp(messagesMax, 1, 10_000);
+        bytesMax = Math.clamp(bytesMax, 1, 4 << 20);
+    }
+
+    /** From the oldest message, without waiting. */
+    public static StreamRead of(StreamId stream, TopicFilter filter) {
+        long[] start = new long[stream.partitions()];
+        Arrays.fill(start, START);
+        return new StreamRead(stream, filter, start, 0, Long.MAX_VALUE, false, 256, 256 << 10, 0);
+    }
+
+    public StreamRead at(long[] other) {
+        return new StreamRead(
+                stream,
+                filter,
+                other,
+                sinceMillis,
+                untilMillis,
+                newestFirst,
+                messagesMax,
+                bytesMax,
+                waitMillis);
+    }
+
+    public StreamRead between(long since, long until) {
+        return new StreamRead(
+                stream,
+                filter,
+                position,
+                since,
+                until,
+                newestFirst,
+                messagesMax,
+                bytesMax,
+                waitMillis);
+    }
+
+    public StreamRead reversed() {
+        return new StreamRead(
+                stream,
+                filter,
+                position,
+                sinceMillis,
+                untilMillis,
+                !newestFirst,
+                messagesMax,
+                bytesMax,
+                waitMillis);
+    }
+
+    public StreamRead limit(int messages, int bytes) {
+        return new StreamRead(
+                stream,
+                filter,
+                position,
+                sinceMillis,
+                untilMillis,
+                newestFirst,
+                messages,
+                bytes,
+                waitMillis);
+    }
+
+    public StreamRead waiting(long millis) {
+        return new StreamRead(
+                stream,
+                filter,
+                position,
+                sinceMillis,
+                untilMillis,
+                newestFirst,
+                messagesMax,
+                bytesMax,
+                millis);
+    }
+}

@@ -1,0 +1,23 @@
+package io.carillon.stream;
+
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.topic.TopicSets;
+
+/**
+ * A declared stream.
+ *
+ * @param ageMillisMax 0 for no limit
+ * @param bytesMax for all partitions together
+ * @param perTopicMax how many of each topic's newest messages are kept; 0 for all
+ */
+public record StreamSpec(
+        StreamId id, String filter, long ageMillisMax, long bytesMax, int perTopicMax) {
+
+    public String name() {
+        return id.name();
+    }
+
+    public boolean matches(Topic topic) {
+        return TopicSets.matches(filter, topic.name());
+    }
+}

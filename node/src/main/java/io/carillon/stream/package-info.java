@@ -1,0 +1,5 @@
+/** Streams as the rest of the node sees them: definitions, positions, reads and statistics. */
+@NullMarked
+package io.carillon.stream;
+
+import org.jspecify.annotations.NullMarked;
