@@ -34,6 +34,7 @@ import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.SysKeys;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
@@ -81,6 +82,7 @@ public record CarillonConfig(
         Optional<PeerTlsConfig> clusterTls,
         List<ClientClassConfig> classes,
         Map<String, WorkQueueConfig> workQueues,
+        Map<String, StreamConfig> streams,
         Map<String, BridgeConfig> bridges,
         Map<String, SinkConfig> sinks,
         AdminConfig admin,
@@ -132,6 +134,7 @@ public record CarillonConfig(
                                     AutoSubscribeKeys.KEYS),
                             Section.of("delayed", "Delayed publish.", DelayedKeys.KEYS),
                             WorkQueueConfig.SECTION,
+                            StreamConfig.SECTION,
                             BridgeKeys.SECTION,
                             SinkKeys.SECTION,
                             Section.of(
@@ -180,6 +183,7 @@ public record CarillonConfig(
                 PeerTlsConfig.from(values),
                 ClientClassConfig.from(values, problems),
                 WorkQueueConfig.from(values, problems),
+                StreamConfig.from(values, problems),
                 BridgeKeys.from(values, problems),
                 SinkKeys.from(values, problems),
                 AdminConfig.from(values, problems),
@@ -237,6 +241,9 @@ public record CarillonConfig(
                         .sorted()
                         .toList()
                         .toString());
+        texts.put(
+                "streams",
+                streams.values().stream().map(StreamConfig::summary).toList().toString());
         return texts;
     }
 

@@ -4,6 +4,7 @@ import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.node.ClientClassConfig;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
@@ -58,6 +59,9 @@ public final class EffectiveConfig {
         }
         for (String queue : config.workQueues().keySet()) {
             WorkQueueConfig.SECTION.keys().forEach(key -> entry(yaml, key, key.path(queue)));
+        }
+        for (String stream : config.streams().keySet()) {
+            StreamConfig.SECTION.keys().forEach(key -> entry(yaml, key, key.path(stream)));
         }
         for (String bridge : config.bridges().keySet()) {
             for (Key<?> key : BridgeKeys.SECTION.keys()) {

@@ -7,12 +7,14 @@ import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.ProxyKeys;
 import io.carillon.config.node.ClientClassConfig;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Section;
 import io.carillon.config.sink.SinkKeys;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -39,6 +41,17 @@ final class ReferenceFile {
     /** The sample that has proxies in front of it. */
     private static final String BALANCED = "balanced";
 
+    private static final Map<String, String> SAMPLE_NAMES =
+            Map.of(
+                    BridgeKeys.SECTION.name(),
+                    "plant",
+                    ClientClassConfig.SECTION.name(),
+                    "backends",
+                    WorkQueueConfig.SECTION.name(),
+                    "backends",
+                    StreamConfig.SECTION.name(),
+                    "telemetry");
+
     private ReferenceFile() {}
 
     static String text() {
@@ -54,10 +67,8 @@ final class ReferenceFile {
             if (section.equals(ListenerKeys.SECTION)) {
                 listeners(yaml);
             }
-            if (section.equals(BridgeKeys.SECTION)
-                    || section.equals(ClientClassConfig.SECTION)
-                    || section.equals(WorkQueueConfig.SECTION)) {
-                String name = section.equals(BridgeKeys.SECTION) ? "plant" : "backends";
+            String name = SAMPLE_NAMES.get(section.name());
+            if (name != null) {
                 for (Key<?> key : section.keys()) {
                     entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);
                 }

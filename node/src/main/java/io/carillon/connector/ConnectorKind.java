@@ -2,6 +2,7 @@ package io.carillon.connector;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Key;
@@ -22,7 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
- * Sinks, bridges or work queues: their part of the configuration schema, and their table.
+ * Sinks, bridges, work queues or streams: their part of the configuration schema, and their table.
  *
  * @param parser builds all of this kind from validated values
  * @param restrictions what the API may not define although a file may
@@ -53,6 +54,14 @@ public record ConnectorKind<C>(
                     WorkQueueConfig.SECTION.name(),
                     new KeyTable(List.of(WorkQueueConfig.SECTION)),
                     WorkQueueConfig::from,
+                    (_, _) -> {});
+
+    public static final ConnectorKind<StreamConfig> STREAM =
+            new ConnectorKind<>(
+                    "stream",
+                    StreamConfig.SECTION.name(),
+                    new KeyTable(List.of(StreamConfig.SECTION)),
+                    StreamConfig::from,
                     (_, _) -> {});
 
     public MetadataTable table() {

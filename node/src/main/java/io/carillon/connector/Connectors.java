@@ -3,18 +3,20 @@ package io.carillon.connector;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 
-/** All definitions of sinks, bridges and work queues. */
+/** All definitions of sinks, bridges, work queues and streams. */
 @AnyThread
 public record Connectors(
         Definitions<SinkConfig> sinks,
         Definitions<BridgeConfig> bridges,
         Definitions<WorkQueueConfig> workQueues,
+        Definitions<StreamConfig> streams,
         MetadataStore store,
         boolean rehearsal) {
     /** Has a row for each paused bridge. */
@@ -27,6 +29,8 @@ public record Connectors(
                         ConnectorKind.BRIDGE, node.config().bridges(), node.values(), store),
                 new Definitions<>(
                         ConnectorKind.WORK_QUEUE, node.config().workQueues(), node.values(), store),
+                new Definitions<>(
+                        ConnectorKind.STREAM, node.config().streams(), node.values(), store),
                 store,
                 node.config().get(NodeKeys.REHEARSAL));
     }

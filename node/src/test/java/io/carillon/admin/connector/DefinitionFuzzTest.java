@@ -35,6 +35,7 @@ final class DefinitionFuzzTest {
                     read(ConnectorKind.SINK, tree.build());
                     read(ConnectorKind.BRIDGE, tree.build());
                     read(ConnectorKind.WORK_QUEUE, tree.build());
+                    read(ConnectorKind.STREAM, tree.build());
                 });
     }
 

@@ -1,0 +1,110 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Section;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.Values;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The keys {@code streams.NAME.*}: the stored history of some topics.
+ *
+ * @param bytesMax of all partitions together
+ * @param perTopicMax 0 for no limit
+ */
+public record StreamConfig(
+        String name,
+        String filter,
+        int partitions,
+        long ageMillisMax,
+        long bytesMax,
+        int perTopicMax) {
+    public static final int PARTITIONS_MAX = 256;
+
+    private static final KeyGroup KEYS = new KeyGroup();
+    private static final Key<String> FILTER =
+            KEYS.optional(
+                    "streams.*.filter",
+                    new FilterType(),
+                    "dev/+/data",
+                    "Topics to store; required. Readers subscribe to $stream/NAME/FILTER");
+    private static final Key<Long> AGE =
+            KEYS.of(
+                    "streams.*.maxAge",
+                    Units.millis("1s", "36500d"),
+                    "7d",
+                    "Retention time of a message");
+    private static final Key<Long> BYTES =
+            KEYS.of(
+                    "streams.*.maxBytes",
+                    Units.bytes("1KiB", "1024TiB"),
+                    "1GiB",
+                    "Size of the stream, without replicas, above which its oldest messages are deleted");
+    private static final Key<Integer> PER_TOPIC =
+            KEYS.of(
+                    "streams.*.maxMessagesPerTopic",
+                    Types.integer(0, 1_000_000_000),
+                    "0",
+                    "Keep only the last so many messages of each topic; 0 for no limit");
+    private static final Key<Integer> PARTITIONS =
+            KEYS.of(
+                    "streams.*.partitions",
+                    Types.integer(1, PARTITIONS_MAX),
+                    "16",
+                    "Logs over which the topics are spread; cannot be changed later");
+
+    public static final Section SECTION =
+            Section.of(
+                    "streams",
+                    "Message history for replay and queries, by name. Set the same on all nodes.",
+                    KEYS);
+
+    /** For the comparison between nodes. */
+    public String summary() {
+        return name
+                + " "
+                + filter
+                + " partitions="
+                + partitions
+                + " maxAge="
+                + AGE.type().format(ageMillisMax)
+                + " maxBytes="
+                + BYTES.type().format(bytesMax)
+                + " maxMessagesPerTopic="
+                + perTopicMax;
+    }
+
+    public static Map<String, StreamConfig> from(Values values, Problems problems) {
+        Map<String, StreamConfig> all = new TreeMap<>();
+        values.names(SECTION.name()).forEach(name -> all.put(name, one(name, values, problems)));
+        return all;
+    }
+
+    private static StreamConfig one(String name, Values values, Problems problems) {
+        String filter = values.find(FILTER, FILTER.path(name)).orElse("");
+        if (filter.isEmpty() || filter.startsWith("$share/") || filter.startsWith("$stream/")) {
+            String given =
+                    KEYS.all().stream()
+                            .map(key -> key.path(name))
+                            .filter(values::isGiven)
+                            .findFirst()
+                            .orElseThrow();
+            problems.add(
+                    values.origin(given),
+                    "set "
+                            + FILTER.path(name)
+                            + " to a topic filter without $share/ or $stream/, such as dev/+/data");
+        }
+        return new StreamConfig(
+                name,
+                filter,
+                values.find(PARTITIONS, PARTITIONS.path(name)).orElseThrow(),
+                values.find(AGE, AGE.path(name)).orElseThrow(),
+                values.find(BYTES, BYTES.path(name)).orElseThrow(),
+                values.find(PER_TOPIC, PER_TOPIC.path(name)).orElseThrow());
+    }
+}
