@@ -5,7 +5,9 @@ import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
+import io.carillon.record.Principal;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.ReplayRights;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -45,6 +47,11 @@ public final class AuthorRights implements PublishRights {
                     }
                     return decision.allowed();
                 });
+    }
+
+    @Override
+    public CompletableFuture<ReplayRights> ofReader(String clientId, Principal principal) {
+        return access.replayRights(clientId, principal);
     }
 
     private void logWithheld(Author author, Topic topic, AccessDecision decision) {

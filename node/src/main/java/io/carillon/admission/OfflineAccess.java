@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.ReplayRights;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -33,6 +34,23 @@ public record OfflineAccess(Access access) {
 
     public AccessDecision whyReceive(Identity client, Topic topic) {
         return atItsListener(client, each -> access.whyReceive(each, topic));
+    }
+
+    /** What the connected client of a persistent session may read from streams. */
+    public CompletableFuture<ReplayRights> replayRights(String clientId, Principal principal) {
+        Identity forHistory = Principals.identity(clientId, Principals.forHistory(principal));
+        return identify(clientId, principal)
+                .thenApply(
+                        client ->
+                                new ReplayRights(
+                                        filter ->
+                                                access.whyReplay(
+                                                                forHistory.withAccount(
+                                                                        client.account()),
+                                                                filter,
+                                                                QoS.AT_MOST_ONCE)
+                                                        .allowed(),
+                                        topic -> access.mayReceive(client, topic)));
     }
 
     /** Whether a stored message may still be published in its author's name. */

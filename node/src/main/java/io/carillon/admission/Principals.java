@@ -5,6 +5,7 @@ import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Proof;
 import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Principal;
 import java.net.InetSocketAddress;
@@ -33,6 +34,10 @@ public final class Principals {
     private static final String LISTENER = FACT + "l";
     private static final String TOKEN_FILTERS = FACT + "t";
     private static final String TOKEN_TOO_LARGE = FACT + "x";
+
+    /** One {@code $stream/} filter of a token that is too large. */
+    private static final String TOKEN_STREAM = FACT + "h";
+
     private static final int TOKEN_FILTERS_LENGTH_MAX = 512;
     private static final InetSocketAddress NO_ADDRESS =
             InetSocketAddress.createUnresolved("offline", 0);
@@ -72,6 +77,11 @@ public final class Principals {
                     filters.length() > TOKEN_FILTERS_LENGTH_MAX
                             ? TOKEN_TOO_LARGE
                             : TOKEN_FILTERS + filters);
+            if (facts.contains(TOKEN_TOO_LARGE)) {
+                readable.stream()
+                        .filter(StreamFilter::hasPrefix)
+                        .forEach(each -> facts.add(TOKEN_STREAM + each.text()));
+            }
         }
         return principal(client, facts);
     }
@@ -101,6 +111,20 @@ public final class Principals {
     /** Whether the client's token limited its topics, but listed too many to record. */
     public static boolean lacksTokenFilters(Principal principal) {
         return principal.groups().contains(TOKEN_TOO_LARGE);
+    }
+
+    /** The same login, with all {@code $stream/} filters of its token even if it is too large. */
+    static Principal forHistory(Principal principal) {
+        if (!lacksTokenFilters(principal)) {
+            return principal;
+        }
+        Set<String> facts = new HashSet<>(principal.groups());
+        facts.add(
+                principal.groups().stream()
+                        .filter(fact -> fact.startsWith(TOKEN_STREAM))
+                        .map(fact -> fact.substring(TOKEN_STREAM.length()))
+                        .collect(Collectors.joining(FACT, TOKEN_FILTERS, "")));
+        return new Principal(principal.userName(), facts);
     }
 
     /** The client as it logged in, without its stored account. */

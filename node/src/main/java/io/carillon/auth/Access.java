@@ -3,11 +3,13 @@ package io.carillon.auth;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ public final class Access {
     private final BanCheck banCheck;
     private final ClientIdRule clientIds;
     private final AccountCheck accounts;
+    private volatile BooleanSupplier streamsDeclared = () -> false;
 
     /**
      * Access by these parts.
@@ -126,8 +129,32 @@ public final class Access {
 
     /** The same evaluation over other rules and accounts, for a dry run. */
     public Access with(Authorizer rules, AccountCheck users) {
-        return new Access(
-                authenticator, List.copyOf(methods.values()), rules, banCheck, clientIds, users);
+        Access copy =
+                new Access(
+                        authenticator,
+                        List.copyOf(methods.values()),
+                        rules,
+                        banCheck,
+                        clientIds,
+                        users);
+        copy.streamsDeclared = streamsDeclared;
+        return copy;
+    }
+
+    /** While a stream is declared, {@code $stream/} is for readers only. */
+    public void reserveStreamPrefix(BooleanSupplier declared) {
+        streamsDeclared = declared;
+    }
+
+    private boolean isStreamTopic(Topic topic) {
+        return topic.isReserved()
+                && topic.name().startsWith(StreamFilter.PREFIX)
+                && streamsDeclared.getAsBoolean();
+    }
+
+    private @Nullable StreamFilter asReplay(TopicFilter filter) {
+        StreamFilter stream = StreamFilter.of(filter);
+        return stream != null && streamsDeclared.getAsBoolean() ? stream : null;
     }
 
     public AccountCheck accounts() {
@@ -154,11 +181,14 @@ public final class Access {
     }
 
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return authorizer.mayPublish(identity, topic, qos, retain);
+        return !isStreamTopic(topic) && authorizer.mayPublish(identity, topic, qos, retain);
     }
 
     public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return authorizer.maySubscribe(identity, filter, qos);
+        StreamFilter stream = asReplay(filter);
+        return stream == null
+                ? authorizer.maySubscribe(identity, filter, qos)
+                : whyReplay(identity, stream, qos).allowed();
     }
 
     /** Whether the client may get a message of that topic, however it subscribed. */
@@ -173,12 +203,26 @@ public final class Access {
 
     /** Why {@link #mayPublish} answers as it does. */
     public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return authorizer.whyPublish(identity, topic, qos, retain);
+        return isStreamTopic(topic)
+                ? new AccessDecision(
+                        false,
+                        "$stream/ is reserved for reading streams; publish to a topic that the stream stores")
+                : authorizer.whyPublish(identity, topic, qos, retain);
     }
 
     /** Why {@link #maySubscribe} answers as it does. */
     public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return authorizer.whySubscribe(identity, filter, qos);
+        StreamFilter stream = asReplay(filter);
+        return stream == null
+                ? authorizer.whySubscribe(identity, filter, qos)
+                : whyReplay(identity, stream, qos);
+    }
+
+    /** Whether the client may read that history. Each message also needs {@link #mayReceive}. */
+    public AccessDecision whyReplay(Identity identity, StreamFilter filter, QoS qos) {
+        return allowsAll(identity)
+                ? AccessDecision.UNRESTRICTED
+                : authorizer.whyReplay(identity, filter.canonical(), qos);
     }
 
     public AccessDecision whyReceive(Identity identity, Topic topic) {
@@ -190,7 +234,8 @@ public final class Access {
     }
 
     public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        return authorizer.whyUnsubscribe(identity, filter);
+        StreamFilter stream = asReplay(filter);
+        return authorizer.whyUnsubscribe(identity, stream == null ? filter : stream.canonical());
     }
 
     public boolean filtersDeliveries(Identity identity) {

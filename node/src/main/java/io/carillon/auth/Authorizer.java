@@ -46,6 +46,13 @@ public interface Authorizer {
         return whySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
     }
 
+    /**
+     * Whether the client may read {@code $stream/NAME/FILTER}, which an ACL must grant explicitly.
+     */
+    default AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
+        return whySubscribe(identity, filter, qos);
+    }
+
     /** Whether an authenticated client may connect. */
     default AccessDecision whyConnect(Identity identity) {
         return AccessDecision.UNRESTRICTED;

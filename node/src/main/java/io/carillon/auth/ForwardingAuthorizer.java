@@ -40,6 +40,11 @@ public interface ForwardingAuthorizer extends Authorizer {
     }
 
     @Override
+    default AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
+        return rules().whyReplay(identity, filter, qos);
+    }
+
+    @Override
     default AccessDecision whyReceive(Identity identity, Topic topic) {
         return rules().whyReceive(identity, topic);
     }

@@ -56,6 +56,12 @@ public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
     }
 
     @Override
+    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
+        List<TopicFilter> granted = identity.grant().subscribe();
+        return holdsAll(granted, filter) ? rules.whyReplay(identity, filter, qos) : beyond(granted);
+    }
+
+    @Override
     public AccessDecision whyReceive(Identity identity, Topic topic) {
         List<TopicFilter> granted = identity.grant().subscribe();
         return holds(granted, topic.name()) ? rules.whyReceive(identity, topic) : beyond(granted);

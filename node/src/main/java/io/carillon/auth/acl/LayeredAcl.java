@@ -140,6 +140,21 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
     }
 
     @Override
+    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
+        Subject subject = subject(identity);
+        List<Policy> sources = sources(identity, subject);
+        if (allowsByDefault() && sources.stream().allMatch(each -> each.count() == 0)) {
+            return AccessDecision.UNRESTRICTED;
+        }
+        Operation replay = new Operation.Replay(filter, qos);
+        Policy source = deciding(sources, subject, replay);
+        return source == null
+                ? new AccessDecision(
+                        false, "reading history needs a rule that allows subscribing to " + filter)
+                : replay.explain(source, subject);
+    }
+
+    @Override
     public AccessDecision whyReceive(Identity identity, Topic topic) {
         return stored.mayAffect(identity)
                 ? explain(identity, new Operation.Receive(topic.name()))

@@ -146,6 +146,11 @@ public final class ListenerAcls implements Authorizer {
     }
 
     @Override
+    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
+        return of(identity).whyReplay(identity, filter, qos);
+    }
+
+    @Override
     public AccessDecision whyReceive(Identity identity, Topic topic) {
         return of(identity).whyReceive(identity, topic);
     }

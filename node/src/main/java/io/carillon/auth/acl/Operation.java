@@ -17,6 +17,13 @@ sealed interface Operation {
 
     record Receive(String topic) implements Operation {}
 
+    record Replay(TopicFilter filter, QoS qos) implements Operation {
+        @Override
+        public String topic() {
+            return filter.pattern();
+        }
+    }
+
     String topic();
 
     default boolean isAllowedBy(Policy policy, Subject subject) {
@@ -26,6 +33,7 @@ sealed interface Operation {
             case Subscribe(TopicFilter filter, QoS qos) ->
                     policy.maySubscribe(subject, filter, qos);
             case Receive(String topic) -> policy.mayReceive(subject, topic);
+            case Replay _ -> explain(policy, subject).allowed();
         };
     }
 
@@ -36,6 +44,7 @@ sealed interface Operation {
             case Subscribe(TopicFilter filter, QoS qos) ->
                     policy.whySubscribe(subject, filter, qos);
             case Receive(String topic) -> policy.whyReceive(subject, topic);
+            case Replay(TopicFilter filter, QoS qos) -> policy.whyReplay(subject, filter, qos);
         };
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.auth.acl;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.topic.TopicSets;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,22 @@ record OrderedRule(
 
     boolean matches(Request request) {
         return who.includes(request.subject()) && condition.test(request) && matchesTopic(request);
+    }
+
+    /** Receive rules count, because Mosquitto's format has no others for reading. */
+    boolean appliesToReplay() {
+        return filter != null && filter.text().startsWith(StreamFilter.PREFIX)
+                ? action == Action.SUBSCRIBE || action == Action.RECEIVE
+                : action == Action.SUBSCRIBE && !allows;
+    }
+
+    boolean deniesPartOf(Request request) {
+        return !allows
+                && filter != null
+                && match != Match.EXACT
+                && who.includes(request.subject())
+                && condition.test(request)
+                && filter.meets(request.subject(), request.topic());
     }
 
     private boolean matchesTopic(Request request) {

@@ -23,6 +23,7 @@ final class OrderedRules implements Policy {
     private final String file;
     private final Groups groups;
     private final List<OrderedRule> rules;
+    private final List<OrderedRule> replayRules;
     private final boolean keepsSharePrefix;
     private final @Nullable OrderedRules strict;
 
@@ -41,6 +42,7 @@ final class OrderedRules implements Policy {
         this.file = file;
         this.groups = new Groups(groups);
         this.rules = List.copyOf(rules);
+        this.replayRules = rules.stream().filter(OrderedRule::appliesToReplay).toList();
         this.keepsSharePrefix = keepsSharePrefix;
         for (int i = 0; i < rules.size(); i++) {
             ClientSelector who = rules.get(i).who();
@@ -160,6 +162,8 @@ final class OrderedRules implements Policy {
                             first(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
                     case Operation.Subscribe(TopicFilter filter, QoS qos) ->
                             first(Action.SUBSCRIBE, request(subject, filter, qos));
+                    case Operation.Replay(TopicFilter filter, QoS qos) ->
+                            firstForReplay(request(subject, filter, qos));
                     case Operation.Receive(String topic) ->
                             first(Action.RECEIVE, Request.of(subject, topic));
                 };
@@ -273,6 +277,21 @@ final class OrderedRules implements Policy {
                 ? new AccessDecision(
                         false, "no rule of " + file + " allows a subscription to " + topic)
                 : decision;
+    }
+
+    @Override
+    public AccessDecision whyReplay(Subject subject, TopicFilter filter, QoS qos) {
+        OrderedRule rule = firstForReplay(request(subject, filter, qos));
+        return rule == null
+                ? new AccessDecision(false, "no rule of " + file + " allows " + filter)
+                : new AccessDecision(rule.allows(), text(rule));
+    }
+
+    private @Nullable OrderedRule firstForReplay(Request request) {
+        return replayRules.stream()
+                .filter(rule -> rule.matches(request) || rule.deniesPartOf(request))
+                .findFirst()
+                .orElse(null);
     }
 
     @Override

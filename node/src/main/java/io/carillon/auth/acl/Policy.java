@@ -38,6 +38,11 @@ interface Policy {
 
     AccessDecision whyReceive(Subject subject, String topic);
 
+    /** Only a rule that begins with {@code $stream/} may allow it. */
+    default AccessDecision whyReplay(Subject subject, TopicFilter filter, QoS qos) {
+        return whySubscribe(subject, filter, qos);
+    }
+
     default AccessDecision whyConnect(Subject subject) {
         return AccessDecision.UNRESTRICTED;
     }

@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
+import io.carillon.record.Principal;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells whether the author of a stored message or will may still publish it. Never blocks. */
@@ -26,6 +27,11 @@ public interface PublishRights {
      */
     CompletableFuture<Boolean> mayPublish(
             Kind kind, Author author, Topic topic, QoS qos, boolean retain);
+
+    /** The permissions of a stream reader. Completes or fails like {@link #mayPublish}. */
+    default CompletableFuture<ReplayRights> ofReader(String clientId, Principal principal) {
+        return CompletableFuture.completedFuture(ReplayRights.ALL);
+    }
 
     /** True if retained messages need no check at the moment. */
     default boolean allowsAll() {

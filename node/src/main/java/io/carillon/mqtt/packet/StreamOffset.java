@@ -1,0 +1,53 @@
+package io.carillon.mqtt.packet;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where a new reader of a stream starts.
+ *
+ * @param millis the earliest arrival time that it reads, since the epoch
+ */
+public record StreamOffset(long millis) {
+    /** The user property of SUBSCRIBE. */
+    public static final String PROPERTY = "stream-offset";
+
+    public static final StreamOffset EARLIEST = new StreamOffset(0);
+    public static final StreamOffset LATEST = new StreamOffset(Long.MAX_VALUE);
+
+    private static final Pattern MICROSECONDS = Pattern.compile("[0-9]{1,17}");
+    private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+    private static final Pattern AGO = Pattern.compile("-(" + AMOUNT.pattern() + "){1,5}");
+
+    /** Throws {@link InvalidTopic} unless the text is a valid offset. */
+    public static StreamOffset parse(String text, long nowMillis) {
+        if (text.equals("earliest")) {
+            return EARLIEST;
+        }
+        if (text.equals("latest")) {
+            return LATEST;
+        }
+        if (MICROSECONDS.matcher(text).matches()) {
+            return new StreamOffset(Long.parseLong(text) / 1_000);
+        }
+        if (!AGO.matcher(text).matches()) {
+            throw new InvalidTopic(
+                    "a stream offset is earliest, latest, Unix microseconds or a duration such as -1h");
+        }
+        long millis = nowMillis;
+        for (Matcher part = AMOUNT.matcher(text); part.find(); ) {
+            millis -= Long.parseLong(part.group(1)) * unitMillis(part.group(2));
+        }
+        return new StreamOffset(Math.max(0, millis));
+    }
+
+    private static long unitMillis(String unit) {
+        return switch (unit) {
+            case "d" -> 86_400_000;
+            case "h" -> 3_600_000;
+            case "m" -> 60_000;
+            case "s" -> 1_000;
+            default -> 1;
+        };
+    }
+}
