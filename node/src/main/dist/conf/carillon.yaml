@@ -1,4 +1,4 @@
-# Carillon's configuration: every key, commented out, with its default.
+# Carillon's configuration: every key, commented out, with its default or a marked example.
 #
 # To change a key, uncomment it, set its value and start the broker with:
 #   bin/carillon --config conf/carillon.yaml
@@ -14,7 +14,7 @@
 # This node.
 node:
   # Node name; defaults to the host name
-  #name: node-1
+  #name: node-1 # example
   # Data directory for sessions, queues and retained messages; created if missing
   #dataDir: ./data
   # How long a stopping or draining node keeps accepting clients while load balancers detect that it is not ready; counts toward node.shutdownTimeout
@@ -26,7 +26,7 @@ node:
   # I/O transport for client sockets: auto (epoll if available, otherwise nio), epoll, io_uring or nio
   #io: auto
   # Feature level of a new cluster or standalone data directory; default: the latest
-  #initialFeatureLevel: 1
+  #initialFeatureLevel: 1 # example
   # Rehearse a restore: serve clients with sinks, bridges, wills, delayed messages and expiry paused
   #rehearsal: false
 
@@ -34,67 +34,67 @@ node:
 listeners:
   #tcp:
     # Protocol: mqtt, mqtts (TLS), ws (WebSocket), wss (WebSocket over TLS), mqttsn (MQTT-SN over UDP) or mqttsns (MQTT-SN over DTLS)
-    #type: mqtt
+    #type: mqtt # example
     # HOST:PORT to listen on; 0.0.0.0 or [::] binds all interfaces, port 0 picks a free port
-    #bind: 127.0.0.1:1883
+    #bind: 127.0.0.1:1883 # example
   #websocket:
-    #type: ws
-    #bind: 127.0.0.1:8083
+    #type: ws # example
+    #bind: 127.0.0.1:8083 # example
     # WebSocket paths, for ws and wss; '*' accepts any
     #path: /mqtt
   #tls:
-    #type: mqtts
-    #bind: 0.0.0.0:8883
+    #type: mqtts # example
+    #bind: 0.0.0.0:8883 # example
     #tls:
       # Server certificate chain (PEM); required for mqtts, wss and mqttsns
-      #certificate: server.pem
+      #certificate: server.pem # example
       # Private key (PEM) of the server certificate; required for mqtts, wss and mqttsns
-      #privateKey: server.key
+      #privateKey: server.key # example
       # Password of the private key, if it is encrypted
-      #privateKeyPassword: secret
+      #privateKeyPassword: secret # example
       # CA certificates (PEM) for verifying client certificates
-      #clientCa: clients-ca.pem
+      #clientCa: clients-ca.pem # example
       # Client certificates for mutual TLS (mTLS): none, optional or required
       #clientAuth: none
       # Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked
-      #clientCrl: clients-crl.pem
+      #clientCrl: clients-crl.pem # example
       # Allowed TLS versions
       #protocols: TLSv1.2, TLSv1.3
       # Allowed cipher suites; defaults to a secure set
-      #ciphers: TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384
+      #ciphers: TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384 # example
       # Honor requests from constrained devices for small TLS records (RFC 6066, RFC 8449)
       #smallRecords: true
   #sensors:
-    #type: mqttsn
-    #bind: 0.0.0.0:1884
+    #type: mqttsn # example
+    #bind: 0.0.0.0:1884 # example
   #balanced:
-    #type: mqtt
-    #bind: 0.0.0.0:1885
+    #type: mqtt # example
+    #bind: 0.0.0.0:1885 # example
     #proxy:
       # Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all other connections are rejected
-      #networks: 10.0.0.0/24
+      #networks: 10.0.0.0/24 # example
       # If the load balancer terminates TLS, trust the client certificate's common name (CN) in its PROXY header
       #certificates: false
     #auth:
       # Overrides auth.allowAnonymous for this listener
-      #allowAnonymous: false
+      #allowAnonymous: false # example
       # Overrides auth.passwords.file for this listener
-      #passwordFile: mqtt-users
+      #passwordFile: mqtt-users # example
       # Overrides auth.certificate.userName for this listener
-      #certificateUserName: cn
+      #certificateUserName: cn # example
       # Overrides auth.userNameAsClientId for this listener
-      #userNameAsClientId: false
+      #userNameAsClientId: false # example
       # Accept the unverified user name of an anonymous client, as Mosquitto does without a password file
-      #trustUserName: false
+      #trustUserName: false # example
       # Ignore the ?SDK=... that the AWS IoT Device SDKs append to the user name
-      #ignoreSdkSuffix: false
+      #ignoreSdkSuffix: false # example
       # Use neither auth.passwords.file nor stored passwords on this listener
-      #ignorePasswords: false
+      #ignorePasswords: false # example
     #acl:
       # Overrides acl.file for this listener
-      #file: acl.yaml
+      #file: acl.yaml # example
       # Apply stored allow rules in addition to this listener's own acl.file; stored deny rules always apply
-      #storedAllowRules: false
+      #storedAllowRules: false # example
 
 # Authentication.
 auth:
@@ -105,12 +105,12 @@ auth:
   # Replace each client ID with the user name; anonymous clients are rejected
   #userNameAsClientId: false
   # Reject clients whose ID does not begin with this text
-  #clientIdPrefix: plant-
+  #clientIdPrefix: plant- # example
   # Who may take over a client ID's session: same-user or any. Any client may take over an anonymous session
   #takeover: same-user
   passwords:
     # Password file with USER:HASH lines, as written by carillonctl user or mosquitto_passwd; reloaded on change
-    #file: mqtt-users
+    #file: mqtt-users # example
     # Brute-force protection: failed logins per minute for one user from one address, including via auth.http, before attempts are rejected unchecked. The total per address or per user is ten times this
     #failuresMax: 10
   certificate:
@@ -120,40 +120,40 @@ auth:
     #clientId: none
   jwt:
     # The token issuer's public keys: a JWKS URL, a JWKS file or a PEM file
-    #keys: https://login.example.org/keys
+    #keys: https://login.example.org/keys # example
     # CA certificates (PEM) for the identity provider; defaults to the Java trust store
-    #keysCa: issuer-ca.pem
+    #keysCa: issuer-ca.pem # example
     # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
     # Disconnect clients whose token was signed by a key that the issuer no longer publishes
     #disconnectOnKeyWithdrawal: false
     # File containing the secret for HS256, HS384 and HS512; a trailing newline is ignored
-    #secretFile: issuer-secret
+    #secretFile: issuer-secret # example
     # Accepted signature algorithms; with discovery, defaults to all but HS
-    #algorithms: ES256, RS256, HS256
+    #algorithms: ES256, RS256, HS256 # example
     # Required issuer (iss claim); without auth.jwt.keys, the URL for OpenID Connect discovery
-    #issuer: https://login.example.org
+    #issuer: https://login.example.org # example
     # Accepted audiences (aud claim); a token must match at least one
-    #audience: mqtt
+    #audience: mqtt # example
     # Tolerated clock skew between the issuer and this node
     #clockSkew: 30s
     # Claim that contains the user name
     #userClaim: sub
     # Claim that restricts the token to one client ID
-    #clientIdClaim: client_id
+    #clientIdClaim: client_id # example
     # Claim that contains the user's groups; use dots for nested claims
-    #groupsClaim: realm_access.roles
+    #groupsClaim: realm_access.roles # example
     # Claim that lists the topics a client may publish to; a token without it cannot publish
-    #publishClaim: mqtt.publish
+    #publishClaim: mqtt.publish # example
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
-    #subscribeClaim: mqtt.subscribe
+    #subscribeClaim: mqtt.subscribe # example
     introspection:
       # The broker's OAuth client ID; enables introspection (RFC 7662) of opaque tokens
-      #clientId: carillon
+      #clientId: carillon # example
       # File containing the broker's OAuth client secret
-      #clientSecretFile: client-secret
+      #clientSecretFile: client-secret # example
       # Introspection endpoint; discovered from auth.jwt.issuer unless auth.jwt.keys is set
-      #url: https://login.example.org/introspect
+      #url: https://login.example.org/introspect # example
       # Maximum concurrent introspection requests; further clients wait
       #maxCalls: 64
       # How long a response is cached, and so how long a revoked token can still log in; off disables the cache
@@ -162,11 +162,11 @@ auth:
       #maxCacheEntries: 10000
   http:
     # Authentication webhook: receives a JSON POST for clients that no other method recognizes
-    #url: https://accounts.example.org/mqtt
+    #url: https://accounts.example.org/mqtt # example
     # CA certificates (PEM) for the webhook; defaults to the Java trust store
-    #ca: accounts-ca.pem
+    #ca: accounts-ca.pem # example
     # File containing one request header, such as Authorization: Bearer ...
-    #headerFile: accounts-header
+    #headerFile: accounts-header # example
     # Webhook request timeout
     #timeout: 3s
     # Maximum concurrent webhook requests; further clients wait
@@ -181,7 +181,7 @@ auth:
 # Authorization: the access control list (ACL).
 acl:
   # ACL file, reloaded on change: Carillon's format if it ends in .yaml, otherwise Mosquitto's acl_file format. Anything not allowed is denied
-  #file: acl.yaml
+  #file: acl.yaml # example
   # Evaluate files in Mosquitto's format as it does: grant every subscription and filter at delivery
   #mosquittoSemantics: false
   # Accept a client whose will is not permitted and drop the will, instead of rejecting the client
@@ -324,14 +324,14 @@ mqttsn:
   # Rate limit in datagrams per second per address; the excess is dropped
   #datagramRate: off
   # Predefined topic IDs, as ID=TOPIC
-  #predefinedTopics: 1=home/temp, 2=home/door
+  #predefinedTopics: 1=home/temp, 2=home/door # example
   # Maps client IDs to users, as CLIENTID=USER, because MQTT-SN has no passwords
-  #users: meter-1=meters, meter-2=meters
+  #users: meter-1=meters, meter-2=meters # example
   # User for QoS -1 messages, which are unauthenticated; if unset they are dropped
-  #openPublisher: sensors
+  #openPublisher: sensors # example
   advertise:
     # Broadcast address for ADVERTISE packets
-    #address: 192.168.1.255:1884
+    #address: 192.168.1.255:1884 # example
     # Interval between ADVERTISE packets
     #interval: 15m
 
@@ -348,7 +348,7 @@ storage:
   # Disk space that queues without a configured limit may borrow together; auto is about half of the volume. In a cluster, the smallest replica decides
   #queueBudget: auto
   # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
-  #backupDir: /var/backups/carillon
+  #backupDir: /var/backups/carillon # example
   # Start despite a corrupt write-ahead log, discarding everything after the corruption; set it for one start only
   #salvage: false
 
@@ -365,9 +365,9 @@ cluster:
   # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none
   #replicas: 3
   # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers
-  #founders: node-1, node-2, node-3
+  #founders: node-1, node-2, node-3 # example
   # This node's failure domain, such as an availability zone or rack; replicas are spread across zones
-  #zone: eu-central-1a
+  #zone: eu-central-1a # example
   # Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas. Alias: cluster.rebuildBytesPerSecond
   #fillBytesPerSecond: 32MiB
   # Interval between consistency checks of a shard's replicas
@@ -383,42 +383,42 @@ cluster:
   # HOST:PORT for discovery and membership. Unencrypted without cluster.tls
   #bind: 127.0.0.1:5701
   # Address advertised for cluster.bind, if other nodes must use a different one
-  #publicAddress: 10.0.0.1:5701
+  #publicAddress: 10.0.0.1:5701 # example
   # HOST:PORT for message routing and replication between nodes; port 0 picks a free port
   #peerBind: 127.0.0.1:7701
   # Address advertised for cluster.peerBind, if other nodes must use a different one
-  #peerPublicAddress: 10.0.0.1:7701
+  #peerPublicAddress: 10.0.0.1:7701 # example
   # Discovery method: seeds, dns or kubernetes
   #discovery: seeds
   # For seeds discovery: the cluster.bind addresses of nodes to contact; may include this node
-  #seeds: 10.0.0.1:5701, 10.0.0.2:5701, 10.0.0.3:5701
+  #seeds: 10.0.0.1:5701, 10.0.0.2:5701, 10.0.0.3:5701 # example
   dns:
     # For dns discovery: a name that resolves to all nodes, including those that are not ready
-    #name: carillon-nodes.example.org
+    #name: carillon-nodes.example.org # example
     # The cluster.bind port of the discovered nodes; defaults to this node's
-    #port: 5701
+    #port: 5701 # example
   kubernetes:
     # Namespace of the Service (for kubernetes discovery) and of the StatefulSet
-    #namespace: default
+    #namespace: default # example
     # For kubernetes discovery: the headless Service whose endpoints are the nodes
-    #service: carillon-nodes
+    #service: carillon-nodes # example
     # The cluster.bind port of the discovered nodes; defaults to this node's
-    #port: 5701
+    #port: 5701 # example
     # URL of the Kubernetes API server
     #url: https://kubernetes.default.svc
     # The StatefulSet that runs this node; a pod that is scaled away decommissions itself
-    #statefulSet: carillon
+    #statefulSet: carillon # example
     # How long a pod that is scaled away may move its replicas before node.shutdownTimeout begins
     #decommissionTimeout: 5m
   tls:
     # This node's certificate chain (PEM) for mutual TLS (mTLS) between nodes
-    #certificate: node.pem
+    #certificate: node.pem # example
     # PEM file of the certificate's private key
-    #privateKey: node.key
+    #privateKey: node.key # example
     # Password of the private key, if it is encrypted
-    #privateKeyPassword: secret
+    #privateKeyPassword: secret # example
     # Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias: cluster.tls.ca
-    #authority: nodes-ca.pem
+    #authority: nodes-ca.pem # example
     # Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts
     #allowPlaintext: false
 
@@ -426,23 +426,23 @@ cluster:
 classes:
   #backends:
     # Users in this class
-    #users: ingest, billing
+    #users: ingest, billing # example
     # Groups whose members are in this class
-    #groups: backends
+    #groups: backends # example
     # Replaces mqtt.maxInflight and mqtt.maxInflightFast
-    #maxInflight: 1024
+    #maxInflight: 1024 # example
     #queue:
       # Replaces mqtt.queue.maxMessages
-      #maxMessages: 10000000
+      #maxMessages: 10000000 # example
       # Replaces mqtt.queue.maxBytes
-      #maxBytes: 4GiB
+      #maxBytes: 4GiB # example
     # slow protects persistent queues: they never drop, and publishers are slowed down and finally rejected. The default is drop
-    #whenFull: slow
+    #whenFull: slow # example
 
 # Server-side subscriptions for every connecting client. Set the same on all nodes.
 autoSubscribe:
   # Topic filters; %c is the client ID and %u the user name. A filter that the ACL denies is skipped
-  #filters: devices/%c/commands
+  #filters: devices/%c/commands # example
   # Maximum QoS of these subscriptions
   #qos: 1
 
@@ -463,7 +463,7 @@ delayed:
 workQueues:
   #backends:
     # Topics to queue; required. Workers subscribe to $share/NAME/FILTER
-    #filter: jobs/#
+    #filter: jobs/# # example
     # How a worker is chosen: round-robin, least-loaded, sticky-topic or sticky-publisher
     #strategy: round-robin
     # Unacknowledged messages per worker
@@ -484,27 +484,41 @@ workQueues:
     #maxRetryDelay: 5m
     #workers:
       # Users that may work on the queue; without users and groups, any client that may subscribe
-      #users: resizer
+      #users: resizer # example
       # Groups whose members may work on the queue
-      #groups: backend
+      #groups: backend # example
+
+# Message history for replay and queries, by name. Set the same on all nodes.
+streams:
+  #telemetry:
+    # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
+    #filter: dev/+/data # example
+    # Retention time of a message
+    #maxAge: 7d
+    # Size of the stream, without replicas, above which its oldest messages are deleted
+    #maxBytes: 1GiB
+    # Keep only the last so many messages of each topic; 0 for no limit
+    #maxMessagesPerTopic: 0
+    # Logs over which the topics are spread; cannot be changed later
+    #partitions: 16
 
 # Bridges to other brokers, by name.
 bridges:
   #plant:
     # HOST:PORT of the remote broker; multiple addresses are tried in turn
-    #remotes: broker-1.example.org:1883, broker-2.example.org:1883
+    #remotes: broker-1.example.org:1883, broker-2.example.org:1883 # example
     # Topics to forward: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in Mosquitto
-    #topics: sensors/# out 1 "" plant-7/, commands/# in 1
+    #topics: sensors/# out 1 "" plant-7/, commands/# in 1 # example
     # MQTT version: 5, or 3.1.1, which does not forward properties
     #protocol: '5'
     # Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME, and survives a restore or a rename
-    #clientId: carillon-plant
+    #clientId: carillon-plant # example
     # User name on the remote broker
-    #userName: plant-7
+    #userName: plant-7 # example
     # Password or token at the remote broker
-    #password: secret
+    #password: secret # example
     # File containing the password or token for the remote broker, read on every connect
-    #passwordFile: plant-password
+    #passwordFile: plant-password # example
     # Use clean sessions: neither broker queues messages while the bridge is disconnected
     #cleanStart: false
     # Keep-alive interval for detecting a dead connection
@@ -519,20 +533,20 @@ bridges:
     # Maximum reconnect backoff; the first retry is after one second
     #maxRetryDelay: 1m
     # Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses
-    #stateTopic: $SYS/broker/connection/plant/state
+    #stateTopic: $SYS/broker/connection/plant/state # example
     # Topic on the remote broker for the connection state; not published by default
-    #remoteStateTopic: bridges/plant-7
+    #remoteStateTopic: bridges/plant-7 # example
     #tls:
-      # Connect over TLS; defaults to false
-      #enabled: true
+      # Connect over TLS
+      #enabled: true # example; the default is false
       # CA certificates (PEM) for verifying the remote broker; defaults to the Java trust store
-      #ca: remote-ca.pem
+      #ca: remote-ca.pem # example
       # Client certificate chain (PEM) for mutual TLS (mTLS)
-      #certificate: bridge.pem
+      #certificate: bridge.pem # example
       # Private key (PEM) of the client certificate
-      #privateKey: bridge.key
+      #privateKey: bridge.key # example
       # Password of the private key, if it is encrypted
-      #privateKeyPassword: secret
+      #privateKeyPassword: secret # example
       # Verify that the remote broker's certificate matches its configured host name
       #verifyHost: true
 
@@ -540,7 +554,7 @@ bridges:
 sinks:
   #history:
     # Topic filters of the messages to forward
-    #topics: sensors/#
+    #topics: sensors/# # example
     # Also forward existing retained messages when a filter is added
     #retained: false
     # Number of parallel queues, partitioned by topic; fixed when the sink first starts
@@ -560,7 +574,7 @@ sinks:
       # How long to wait for more messages before sending a batch
       #maxAge: 20ms
     # Topic to which rejected messages are also published
-    #deadLetters: sinks/history/refused
+    #deadLetters: sinks/history/refused # example
     #deadLetterQueue:
       # Maximum dead letters per queue before whenFull applies; 0 keeps none
       #maxMessages: 1000000
@@ -571,42 +585,42 @@ sinks:
     # Maximum retry backoff; the first retry is after one second
     #maxRetryDelay: 30s
     # User name at the target
-    #user: carillon
+    #user: carillon # example
     # Password or token for the target; prefer an environment variable or passwordFile
-    #password: secret
+    #password: secret # example
     # File containing the password or token, read on every connect
-    #passwordFile: history-password
+    #passwordFile: history-password # example
     #tls:
-      # Connect over TLS; defaults to false
-      #enabled: true
+      # Connect over TLS
+      #enabled: true # example; the default is false
       # CA certificates (PEM) for verifying the target; defaults to the Java trust store
-      #ca: remote-ca.pem
+      #ca: remote-ca.pem # example
       # Client certificate chain (PEM) for mutual TLS (mTLS)
-      #certificate: sink.pem
+      #certificate: sink.pem # example
       # Private key (PEM) of the client certificate
-      #privateKey: sink.key
+      #privateKey: sink.key # example
       # Password of the private key, if it is encrypted
-      #privateKeyPassword: secret
+      #privateKeyPassword: secret # example
       # Verify that the target's certificate matches its configured host name
       #verifyHost: true
     #postgres:
       # Database URL; PostgreSQL JDBC driver options may follow a ?
-      #url: postgresql://carillon@localhost:5432/iot
+      #url: postgresql://carillon@localhost:5432/iot # example
       # Target table; created if missing, unless columns is set
       #table: mqtt_messages
       # Templates for the columns of an existing table, by column name
-      #columns: time=${time}, device=${client}, celsius=${payload.temperature}
+      #columns: time=${time}, device=${client}, celsius=${payload.temperature} # example
       # Upsert: a message replaces the row with the same values in these columns
-      #keyColumns: device
+      #keyColumns: device # example
       # Time zone of times without an offset, in messages and in timestamp columns
-      #timeZone: Europe/Berlin
+      #timeZone: Europe/Berlin # example
       # Whether a number or time with more precision than its column is rounded instead of rejected
       #round: false
   #stream:
-    #topics: sensors/#
+    #topics: sensors/# # example
     #kafka:
       # Kafka bootstrap servers, as HOST:PORT
-      #servers: kafka-1:9092, kafka-2:9092
+      #servers: kafka-1:9092, kafka-2:9092 # example
       # Template for the Kafka topic
       #topic: mqtt
       # Template for the record key, which determines the partition
@@ -616,28 +630,28 @@ sinks:
       # Whether clearing a retained message writes a tombstone (a null value)
       #tombstones: true
       # Templates for record headers, by name
-      #headers: client=${client}
+      #headers: client=${client} # example
       # Compression: none, lz4, zstd, gzip or snappy
       #compression: none
       # SASL mechanism: none, plain, scram-sha-256, scram-sha-512 or oauthbearer
       #sasl: none
       # For oauthbearer: the OAuth token endpoint; user and password are the client ID and secret
-      #tokenUrl: https://login.example.org/token
+      #tokenUrl: https://login.example.org/token # example
       # Compacted topic that stores each queue's committed position; created if missing
       #positionsTopic: carillon-positions
       # Additional Kafka producer properties, by name
-      #properties: max.request.size=16777216
+      #properties: max.request.size=16777216 # example
   #service:
-    #topics: sensors/#
+    #topics: sensors/# # example
     #http:
       # URL to POST messages to; path and query may contain template fields
-      #url: https://example.org/mqtt
+      #url: https://example.org/mqtt # example
       # Send a JSON array of messages per request instead of a single message
       #array: false
       # Template for the body or for each array element; defaults to the payload, or to all fields in an array
-      #body: '{"celsius": ${payload.temperature}}'
+      #body: '{"celsius": ${payload.temperature}}' # example
       # Templates for additional HTTP headers, by name
-      #headers: X-Device=${client}
+      #headers: X-Device=${client} # example
       # Header for a password without a user: Authorization sends it as a bearer token, any other header verbatim
       #tokenHeader: Authorization
 
@@ -648,15 +662,15 @@ admin:
   # HOST:PORT of the admin API; port 0 picks a free port
   #bind: 127.0.0.1:9883
   # API token file; each line has a name, a role (read, operate or admin) and the token's SHA-256 hash
-  #tokens: admin-tokens
+  #tokens: admin-tokens # example
   # Admin API roles for users in auth.passwords.file, who log in with their passwords
-  #users: ana=admin, ben=read
+  #users: ana=admin, ben=read # example
   # Reverse proxies whose X-Forwarded-For header gives the client address for the audit log and rate limits
-  #trustedProxies: 10.0.0.0/24
+  #trustedProxies: 10.0.0.0/24 # example
   # Allow remote calls without TLS, for example behind a service mesh or a proxy that terminates TLS
   #allowPlaintext: false
   # The only directory whose files API-defined sinks and bridges may use; default: connector-files in node.dataDir
-  #connectorFilesDir: /etc/carillon/connector-files
+  #connectorFilesDir: /etc/carillon/connector-files # example
   # How long deleted users, groups and rules, and each apply, can be restored; 0 turns undo off. The shortest value of any node applies
   #undoRetention: 7d
   http:
@@ -668,32 +682,32 @@ admin:
     #requestRate: 2000
   tls:
     # PEM file of the admin API's certificate and its chain
-    #certificate: server.pem
+    #certificate: server.pem # example
     # PEM file of the certificate's private key
-    #privateKey: server.key
+    #privateKey: server.key # example
     # Password of the private key, if it is encrypted
-    #privateKeyPassword: secret
+    #privateKeyPassword: secret # example
     # CA certificates (PEM) for verifying callers' client certificates (mTLS)
-    #clientCa: clients-ca.pem
+    #clientCa: clients-ca.pem # example
     # Roles for client certificates, by the subject's common name (CN)
-    #clients: grafana=read, ops=admin
+    #clients: grafana=read, ops=admin # example
   oidc:
     # Issuer URL of the OpenID Connect provider for administrators
-    #issuer: https://login.example.org
+    #issuer: https://login.example.org # example
     # CA certificates (PEM) for the provider; defaults to the Java trust store
-    #ca: issuer-ca.pem
+    #ca: issuer-ca.pem # example
     # The console's OAuth client ID
-    #clientId: carillon-console
+    #clientId: carillon-console # example
     # File containing the console's client secret; omit it for a public client
-    #clientSecretFile: client-secret
+    #clientSecretFile: client-secret # example
     # The console's URL, registered with the provider as the redirect URI; enables single sign-on
-    #redirectUrl: https://mqtt-admin.example.org/
+    #redirectUrl: https://mqtt-admin.example.org/ # example
     # Scopes that single sign-on requests
     #scopes: openid, profile, email
     # How long a console session lasts after single sign-on
     #sessionLifetime: 8h
     # Audiences (aud claim) of the provider's bearer tokens; enables them for the API and carillonctl
-    #audience: carillon-admin
+    #audience: carillon-admin # example
     # Also accept opaque bearer tokens, by introspection with the console's client ID and secret
     #introspection: false
     # Claims that name the person in the audit log; the first one present is used
@@ -701,7 +715,7 @@ admin:
     # Claim that admin.oidc.roles maps to a role; use dots for nested claims
     #rolesClaim: groups
     # Roles by claim value; the highest match applies, and no match means no access
-    #roles: mqtt-admins=admin, support=read
+    #roles: mqtt-admins=admin, support=read # example
 
 # Metrics for Prometheus and health checks.
 http:

@@ -27,10 +27,11 @@ record ComparisonPage(
         options.given.forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
         page.append(who.text()).append('\n');
         missing.forEach((name, why) -> page.append(missingBroker(name, why)));
+        appendSection(
+                page,
+                "Beside the best peer",
+                new BestPeerTable(results, tables.loads(), options.builds.keySet()).text());
         for (Section section : Section.values()) {
-            if (section == Section.TRANSIENT) {
-                appendSection(page, "At a glance", tables.summary());
-            }
             appendSection(page, section.title(), tables.section(section));
         }
         appendSection(
@@ -41,8 +42,8 @@ record ComparisonPage(
 
     private String header() {
         return """
-        Measured %s: %d cores of %s, %s, %s. Medians of %s of %d s after %s;
-        64 bytes, MQTT 3.1.1, up to %d messages of a publisher on their way.
+        Measured %s: %d cores of %s, %s, %s. %s of %d s after %s;
+        64 bytes, MQTT 3.1.1, up to %d messages in flight per publisher.
         """
                 .formatted(
                         began,
@@ -50,7 +51,9 @@ record ComparisonPage(
                         machine.processor(),
                         machine.kernel(),
                         machine.jdk(),
-                        options.rounds() == 1 ? "one round" : options.rounds() + " rounds",
+                        options.rounds() == 1
+                                ? "One round"
+                                : "Medians and ranges of " + options.rounds() + " rounds",
                         options.seconds(),
                         options.steady() == 0
                                 ? options.warmup() + " s of load"

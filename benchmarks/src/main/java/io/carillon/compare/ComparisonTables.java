@@ -1,36 +1,13 @@
 package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tables of the comparison: a summary, and a detailed one for each section. */
+/** The detailed tables of the comparison, one for each section. */
 record ComparisonTables(Results results, List<LoadCase> loads) {
     private static final double MIB = 1 << 20;
-    private static final Set<Section> GLANCED = Set.of(Section.TRANSIENT);
-
-    /** A row for each broker, a column for each load: rate and CPU µs for each message. */
-    String summary() {
-        List<LoadCase> shown =
-                loads.stream().filter(load -> GLANCED.contains(load.section())).toList();
-        if (shown.isEmpty()) {
-            return "";
-        }
-        List<String> head = new ArrayList<>(List.of("msg/s / CPU µs"));
-        shown.forEach(load -> head.add(load.title()));
-        MarkdownTable table = new MarkdownTable(1, head.toArray(String[]::new));
-        for (String broker : results.brokers(shown)) {
-            List<String> cells = new ArrayList<>(List.of(broker));
-            for (LoadCase load : shown) {
-                cells.add(pair(load, broker));
-            }
-            table.row(cells);
-        }
-        return table.text();
-    }
 
     /** A row for each load, what it counts, and broker; empty if the section has none. */
     String section(Section section) {
@@ -40,7 +17,6 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
                         "load",
                         "broker",
                         "per second",
-                        "±",
                         "× Carillon",
                         "CPU µs",
                         "× Carillon",
@@ -95,26 +71,16 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
         return "- %s, %s: %s%n".formatted(broker, load.title(), words.replace('\n', ' '));
     }
 
-    private String pair(LoadCase load, String broker) {
-        Figure figure = load.figures().getFirst();
-        double rate = results.median(load.name(), broker, figure.rateKey());
-        double cpu = results.median(load.name(), broker, figure.cpuKey());
-        return Double.isNaN(rate) ? "–" : Numbers.brief(rate) + " / " + Numbers.brief(cpu);
-    }
-
     private List<String> row(LoadCase load, Figure figure, String broker) {
         String name = load.name();
         String title = load.title() + (figure.title().isEmpty() ? "" : ": " + figure.title());
-        double rate = results.median(name, broker, figure.rateKey());
-        double cpu = results.median(name, broker, figure.cpuKey());
         boolean traffic = !figure.precedesTraffic();
         return List.of(
                 title,
                 broker,
-                Numbers.brief(rate),
-                percent(results.spread(name, broker, figure.rateKey()) / 2),
+                results.withRange(name, broker, figure.rateKey()),
                 ratio(results.ratioToCarillon(name, broker, figure.rateKey())),
-                Numbers.brief(cpu),
+                results.withRange(name, broker, figure.cpuKey()),
                 ratio(results.ratioToCarillon(name, broker, figure.cpuKey())),
                 Numbers.brief(results.memoryBytes(name, broker) / MIB),
                 traffic ? Numbers.brief(results.median(name, broker, "latencyMicrosP50")) : "–",
@@ -147,9 +113,5 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
 
     private static String ratio(double ratio) {
         return Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "–";
-    }
-
-    private static String percent(double part) {
-        return Double.isFinite(part) ? String.format(Locale.ROOT, "%.0f %%", part * 100) : "–";
     }
 }

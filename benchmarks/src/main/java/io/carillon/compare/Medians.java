@@ -1,10 +1,11 @@
 package io.carillon.compare;
 
-import java.util.Arrays;
+import io.carillon.bench.picture.Numbers;
+import java.util.Collections;
 import java.util.List;
 
-/** Computes the median and the spread of several rounds. */
-final class Medians {
+/** Computes the median and the range of several rounds. */
+public final class Medians {
     private Medians() {}
 
     /** The middle value, or the mean of the two; NaN of nothing. */
@@ -17,13 +18,15 @@ final class Medians {
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 
-    /** From the least to the greatest, as part of the median; NaN of less than two. */
-    static double spread(List<Double> values) {
-        double[] sorted = values.stream().mapToDouble(Double::doubleValue).toArray();
-        if (sorted.length < 2) {
-            return Double.NaN;
-        }
-        Arrays.sort(sorted);
-        return (sorted[sorted.length - 1] - sorted[0]) / median(values);
+    /** The median and, for several values, their range: {@code 10.0 (7.00–12.0)}. */
+    public static String withRange(List<Double> values) {
+        String median = Numbers.brief(median(values));
+        return values.size() < 2
+                ? median
+                : "%s (%s–%s)"
+                        .formatted(
+                                median,
+                                Numbers.brief(Collections.min(values)),
+                                Numbers.brief(Collections.max(values)));
     }
 }

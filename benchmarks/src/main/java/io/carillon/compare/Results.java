@@ -72,8 +72,8 @@ final class Results {
                         .toList());
     }
 
-    double spread(String load, String broker, String key) {
-        return Medians.spread(values(load, broker, report -> report.number(key)));
+    String withRange(String load, String broker, String key) {
+        return Medians.withRange(values(load, broker, report -> report.number(key)));
     }
 
     double memoryBytes(String load, String broker) {

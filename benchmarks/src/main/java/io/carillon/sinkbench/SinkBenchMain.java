@@ -2,9 +2,9 @@ package io.carillon.sinkbench;
 
 import com.sun.net.httpserver.HttpServer;
 import io.carillon.bench.cli.CommandLines;
-import io.carillon.bench.picture.Numbers;
 import io.carillon.bench.report.Machine;
 import io.carillon.compare.MarkdownTable;
+import io.carillon.compare.Medians;
 import io.carillon.compare.Project;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,9 +12,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
         exitCodeOnExecutionException = 2)
 public final class SinkBenchMain implements Callable<Integer> {
     private static final double GAIN_MIN = 0.1;
+    private static final int ROUNDS = 3;
 
     @Option(
             names = "--postgres",
@@ -74,7 +75,7 @@ public final class SinkBenchMain implements Callable<Integer> {
                     "Kafka",
                     "kafka-clients from memory",
                     warm(() -> PlainClients.kafka(kafka, messages)),
-                    null);
+                    List.of());
         }
         if (!postgres.isEmpty()) {
             measure(
@@ -86,7 +87,7 @@ public final class SinkBenchMain implements Callable<Integer> {
                     "PostgreSQL",
                     "JDBC batches from memory",
                     warm(() -> PlainClients.postgres(postgres, messages)),
-                    null);
+                    List.of());
         }
         HttpServer web = webService();
         try {
@@ -100,7 +101,7 @@ public final class SinkBenchMain implements Callable<Integer> {
         }
         Machine machine = Machine.here();
         String page =
-                "<!-- Written by benchmarks/sinks. -->%n%d cores of %s, %s. Generator and targets run on this machine.%n%n%s"
+                "<!-- Written by benchmarks/sinks. -->%n%d cores of %s, %s. Generator and targets run on this machine. Medians and ranges of three rounds.%n%n%s"
                         .formatted(
                                 machine.cores(), machine.processor(), machine.jdk(), table.text());
         System.out.print(page);
@@ -117,32 +118,37 @@ public final class SinkBenchMain implements Callable<Integer> {
                         target,
                         nodes == 1 ? "one node" : "three nodes",
                         warm(run::live),
-                        run.fromQueue());
+                        rounds(run::fromQueue));
             }
         }
     }
 
-    /** Repeats a run for as long as it gets cheaper. */
-    private static Rate warm(Callable<Rate> run) throws Exception {
+    /** Repeats a run for as long as it gets cheaper, then measures it. */
+    private static List<Rate> warm(Callable<Rate> run) throws Exception {
         Rate before = run.call();
         while (true) {
             Rate now = run.call();
             if (now.cpuMicros() >= before.cpuMicros() * (1 - GAIN_MIN)) {
-                return now;
+                return rounds(run);
             }
             before = now;
         }
     }
 
-    private void row(String target, String by, Rate whole, @Nullable Rate fromQueue) {
-        List<String> cells =
-                List.of(
-                        target,
-                        by,
-                        Numbers.brief(whole.perSecond()),
-                        Numbers.brief(whole.cpuMicros()),
-                        fromQueue == null ? "" : Numbers.brief(fromQueue.perSecond()),
-                        fromQueue == null ? "" : Numbers.brief(fromQueue.cpuMicros()));
+    private static List<Rate> rounds(Callable<Rate> run) throws Exception {
+        List<Rate> rates = new ArrayList<>();
+        for (int i = 0; i < ROUNDS; i++) {
+            rates.add(run.call());
+        }
+        return rates;
+    }
+
+    private void row(String target, String by, List<Rate> whole, List<Rate> fromQueue) {
+        List<String> cells = new ArrayList<>(List.of(target, by));
+        for (List<Rate> rates : List.of(whole, fromQueue)) {
+            cells.add(Medians.withRange(rates.stream().map(Rate::perSecond).toList()));
+            cells.add(Medians.withRange(rates.stream().map(Rate::cpuMicros).toList()));
+        }
         System.err.println(String.join("  ", cells));
         table.row(cells);
     }

@@ -9,6 +9,7 @@ import io.carillon.bench.picture.Shape;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tables and chart of a comparison whose outcomes are known. */
@@ -26,20 +27,42 @@ final class ComparisonTablesTest {
         add("carillon", 2, 120_000, 1.0);
         add("other", 2, 60_000, 6.0);
 
-        assertEquals(
-                """
-                | msg/s / CPU µs |     pairs q1 |
-                | -------------- | -----------: |
-                | carillon       |  110k / 1.50 |
-                | other          | 55.0k / 7.00 |
-                """,
-                tables.summary());
         String row = row(tables.section(Section.TRANSIENT), "other");
         assertEquals(
-                List.of("pairs q1", "other", "55.0k", "9 %", "0.50", "7.00", "5.00", "16.0"),
-                cells(row).subList(0, 8));
-        assertEquals("0 / 2 / 0", cells(row).get(10));
+                List.of(
+                        "pairs q1",
+                        "other",
+                        "55.0k (50.0k–60.0k)",
+                        "0.50",
+                        "7.00 (6.00–8.00)",
+                        "5.00",
+                        "16.0"),
+                cells(row).subList(0, 7));
+        assertEquals("0 / 2 / 0", cells(row).get(9));
         assertEquals("", tables.section(Section.DURABLE));
+    }
+
+    @Test
+    void eachFigureStandsBesideItsBestPeer() {
+        add("carillon", 1, 100, 2.0);
+        add("carillon", 2, 120, 1.0);
+        add("fast", 1, 500, 8.0);
+        add("frugal", 1, 200, 0.5);
+        add("relay", 1, 900, 0.1);
+        add("previous", 1, 900, 0.1);
+        results.add(Outcome.failed("pairs-q1", "broken", 1, "no command"));
+
+        String table = new BestPeerTable(results, List.of(PAIRS), Set.of("previous")).text();
+
+        assertEquals(
+                List.of(
+                        "pairs-q1",
+                        "no",
+                        "110 (100–120)",
+                        "fast 500",
+                        "1.50 (1.00–2.00)",
+                        "frugal 0.50"),
+                cells(row(table, "pairs-q1")));
     }
 
     /** The machine halves its speed between the two runs of the second round. */
@@ -55,7 +78,7 @@ final class ComparisonTablesTest {
         add("other", 4, 50_000, 2.0);
 
         List<String> cells = cells(row(tables.section(Section.TRANSIENT), "other"));
-        assertEquals(List.of("1.00", "2.00", "1.00"), cells.subList(4, 7));
+        assertEquals(List.of("1.00", "2.00 (1.00–2.00)", "1.00"), cells.subList(3, 6));
     }
 
     @Test

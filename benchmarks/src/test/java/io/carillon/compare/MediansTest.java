@@ -23,8 +23,9 @@ final class MediansTest {
     }
 
     @Test
-    void theSpreadIsAPartOfTheMedian() {
-        assertEquals(0.5, Medians.spread(List.of(10.0, 12.0, 7.0)));
-        assertEquals(Double.NaN, Medians.spread(List.of(10.0)));
+    void severalRoundsHaveARange() {
+        assertEquals("10.0 (7.00–12.0)", Medians.withRange(List.of(10.0, 12.0, 7.0)));
+        assertEquals("10.0", Medians.withRange(List.of(10.0)));
+        assertEquals("–", Medians.withRange(List.of()));
     }
 }

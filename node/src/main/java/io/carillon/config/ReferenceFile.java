@@ -24,7 +24,7 @@ import java.util.Set;
 final class ReferenceFile {
     private static final String HEAD =
             """
-            # Carillon's configuration: every key, commented out, with its default.
+            # Carillon's configuration: every key, commented out, with its default or a marked example.
             #
             # To change a key, uncomment it, set its value and start the broker with:
             #   bin/carillon --config conf/carillon.yaml
@@ -137,7 +137,14 @@ final class ReferenceFile {
             int depth = path.split("\\.").length - 1;
             yaml.comment(depth, key.comment());
         }
-        yaml.entry(path, value(key, text), style, "");
+        yaml.entry(path, value(key, text), style, remark(key, text));
+    }
+
+    private static String remark(Key<?> key, String text) {
+        if (key.standard() == null) {
+            return "example";
+        }
+        return text.equals(key.standard()) ? "" : "example; the default is " + key.standard();
     }
 
     private static String value(Key<?> key, String text) {

@@ -46,11 +46,11 @@ final class ReferenceFileTest {
     }
 
     private static String row(Key<?> key) {
-        String value = "`" + key.example() + "`";
         String help = key.comment().replaceAll("[|*$<]", "\\\\$0");
         return key.standard() == null
-                ? "| `%s` | | %s. Example: %s |\n".formatted(key.path("NAME"), help, value)
-                : "| `%s` | %s | %s |\n".formatted(key.path("NAME"), value, help);
+                ? "| `%s` | | %s. Example: `%s` |\n"
+                        .formatted(key.path("NAME"), help, key.example())
+                : "| `%s` | `%s` | %s |\n".formatted(key.path("NAME"), key.standard(), help);
     }
 
     @Test

@@ -51,7 +51,17 @@ public final class Manual {
         };
     }
 
-    static String read(String page) throws IOException {
+    /** The file names of all pages. */
+    public static List<String> pages() throws IOException {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".md"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    public static String read(String page) throws IOException {
         return Files.readString(DIRECTORY.resolve(page));
     }
 }

@@ -55,6 +55,17 @@ final class ManualTest {
     }
 
     @Test
+    void pathsNamedInPagesExist() {
+        String path =
+                "`((?:node|cluster|storage|api-grpc|benchmarks|helm|docker|\\.ci)/[\\w./-]+)`";
+        for (Path page : files(".*\\.md")) {
+            for (String named : find(path, prose(page))) {
+                assertTrue(named.contains("/target") || resolves(ROOT, named), page + ": " + named);
+            }
+        }
+    }
+
+    @Test
     void theIndexListsEveryPage() throws IOException {
         List<String> listed = find(LINK, Manual.read("README.md"));
         for (Path page : files("node/docs/(?!README).*\\.md")) {

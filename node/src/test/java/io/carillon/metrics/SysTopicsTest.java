@@ -3,6 +3,7 @@ package io.carillon.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.docs.Manual;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.mqtt.packet.Topic;
 import java.io.IOException;
@@ -52,6 +53,16 @@ final class SysTopicsTest {
                                         "$SYS/broker/load/publish/dropped/5min",
                                         "$SYS/broker/load/sockets/1min",
                                         "$SYS/broker/load/connections/1min")));
+    }
+
+    @Test
+    void areInTheManual() throws IOException {
+        String page = Manual.read("sys-topics.md");
+
+        for (String topic : sys.tick(2_000).keySet()) {
+            String name = topic.replace("$SYS/broker/", "").replaceFirst("\\d+min$", "+");
+            assertTrue(page.contains("`" + name + "`"), topic);
+        }
     }
 
     @Test

@@ -11,15 +11,20 @@ import io.carillon.check.nemesis.Fault;
 import io.carillon.check.nemesis.FaultInjector;
 import io.carillon.check.nemesis.FaultTarget;
 import io.carillon.check.nemesis.NodesTarget;
+import io.carillon.compare.Medians;
 import io.carillon.nodes.Nodes;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.cluster.ClusterNode;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** Runs the steps against a started cluster, and prints each result as soon as it is known. */
@@ -42,6 +47,7 @@ final class FailoverRun implements AutoCloseable {
     private final boolean quick;
     private final CpuLoad cpu = new CpuLoad();
     private final AtomicInteger willsBetweenSteps = new AtomicInteger();
+    private final Map<String, List<StepResult>> rounds = new LinkedHashMap<>();
     private volatile Consumer<Event> observer = this::observeBetweenSteps;
     private boolean passed = true;
     private boolean conclusive = true;
@@ -71,6 +77,7 @@ final class FailoverRun implements AutoCloseable {
             for (Step step : steps) {
                 run(step);
             }
+            rounds.forEach(FailoverRun::summarize);
             fleet.verifyOffline();
         } catch (HarnessException e) {
             log("FAILED: " + e.getMessage());
@@ -223,6 +230,7 @@ final class FailoverRun implements AutoCloseable {
         fleet.stopMeasuring();
         observer = this::observeBetweenSteps;
 
+        rounds.computeIfAbsent(name, _ -> new ArrayList<>()).add(result);
         List<String> violations = result.violations(settled);
         String outcome =
                 violations.isEmpty() ? " passed" : " FAILED: " + String.join("; ", violations);
@@ -235,6 +243,23 @@ final class FailoverRun implements AutoCloseable {
             log(name + outcome);
         }
         result.figures(survivors, settled).forEach(line -> System.out.println("    " + line));
+    }
+
+    private static void summarize(String step, List<StepResult> results) {
+        if (results.size() > 1) {
+            log(
+                    "%s, median and range of %d: slowest session %s s, longest PUBACK wait %s s"
+                            .formatted(
+                                    step,
+                                    results.size(),
+                                    inSeconds(results, StepResult::longestReconnectMillis),
+                                    inSeconds(results, each -> each.impact().longestWaitMillis())));
+        }
+    }
+
+    private static String inSeconds(List<StepResult> results, ToLongFunction<StepResult> millis) {
+        return Medians.withRange(
+                results.stream().map(each -> millis.applyAsLong(each) / 1e3).toList());
     }
 
     /** With the time of day, to find the moment in the nodes' logs. */

@@ -41,6 +41,10 @@ final class StepResult implements Consumer<Event> {
         return impact;
     }
 
+    synchronized long longestReconnectMillis() {
+        return longestReconnectMillis;
+    }
+
     @Override
     public synchronized void accept(Event event) {
         switch (event) {

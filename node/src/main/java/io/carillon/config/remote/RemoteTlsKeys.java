@@ -38,7 +38,7 @@ public final class RemoteTlsKeys {
                                 "false",
                                 "true",
                                 Key.Kind.PLAIN,
-                                "Connect over TLS; defaults to false"));
+                                "Connect over TLS"));
         ca =
                 keys.optional(
                         prefix + "ca",

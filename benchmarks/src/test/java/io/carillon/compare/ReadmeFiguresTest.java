@@ -1,0 +1,60 @@
+package io.carillon.compare;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.generated.GeneratedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Generates the README's table from the published comparison. */
+final class ReadmeFiguresTest {
+    private record Row(String scenario, String title) {}
+
+    private static final List<Row> ROWS =
+            List.of(
+                    new Row("fleet-2k", "5,000 devices, light traffic"),
+                    new Row("fleet-20k", "5,000 devices, heavy traffic"),
+                    new Row("fleet-2k: reconnect", "5,000 devices reconnecting"),
+                    new Row("fleet3-2k", "5,000 devices on three nodes"),
+                    new Row("pairs-q1", "20 pipelining pairs, QoS 1"),
+                    new Row("fan-out-q0", "fan-out 1 to 200, QoS 0"),
+                    new Row("offline-q1: queued", "queuing for offline sessions"),
+                    new Row("offline-q1: drained", "draining those queues"));
+
+    @Test
+    void theReadmeQuotesThePublishedComparison() throws IOException {
+        String page = Files.readString(Path.of("results/comparison.md")).replaceAll(" +", " ");
+        StringBuilder text =
+                new StringBuilder(
+                        """
+                        Carillon %s on %s, shared with the load generator. %s.
+
+                        | Workload | Carillon syncs to disk | Per second | Best peer | CPU µs each | Best peer |
+                        |---|---|--:|--:|--:|--:|
+                        """
+                                .formatted(
+                                        find("^\\| carillon \\| (.*?) \\|", page),
+                                        find("^Measured \\S+ (.*?),", page),
+                                        find(
+                                                "(One round|Medians and ranges of \\d+ rounds)",
+                                                page)));
+        for (Row row : ROWS) {
+            text.append("| " + row.title() + find("^\\| " + row.scenario() + "( \\|.*\n)", page));
+        }
+
+        GeneratedFile readme = GeneratedFile.of(getClass(), "README.md");
+        String old = Files.readString(readme.path());
+        readme.assertText(old.replace(find("ReadmeFiguresTest.*\n(.+\n\n(\\|.*\n)+)", old), text));
+    }
+
+    private static String find(String regex, String text) {
+        Matcher matcher = Pattern.compile(regex, Pattern.MULTILINE).matcher(text);
+        assertTrue(matcher.find(), "nothing matches " + regex);
+        return matcher.group(1);
+    }
+}
