@@ -54,6 +54,9 @@ final class ClusterBench {
                 loads.routes(three, "three nodes", filters);
             }
         }
+        if (parts.contains("route-heap")) {
+            RouteHeap.measure(project, page, quick ? 4_000 : 8_000);
+        }
         if (parts.contains("work-queue")) {
             WorkQueueCost cost = new WorkQueueCost(project, page, loads, quick ? 1 : 3);
             cost.measure("one node", 1);

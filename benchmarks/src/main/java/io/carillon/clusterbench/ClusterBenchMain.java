@@ -26,7 +26,8 @@ public final class ClusterBenchMain implements Callable<Integer> {
             "form,cross,durable,moments,failover,drain,routes,work-queue,delayed";
 
     /** The others take long, and the last needs root. */
-    private static final String PARTS = USUAL + ",workers,worker-scaling,peak,outage,forgotten";
+    private static final String PARTS =
+            USUAL + ",route-heap,workers,worker-scaling,peak,outage,forgotten";
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";

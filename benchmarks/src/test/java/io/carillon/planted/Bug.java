@@ -58,10 +58,10 @@ public enum Bug {
     },
 
     /** Nodes do not hear of one in three filters that others want. */
-    ROUTE_LOST("io.carillon.topic.TopicTrie", "route") {
+    ROUTE_LOST("io.carillon.peers.route.Outgoing", "announce") {
         @Override
         CodeTransform change() {
-            return before(sometimes(3, code -> code.iconst_1().ireturn()));
+            return before(sometimes(3, code -> code.return_()));
         }
     },
 

@@ -22,17 +22,22 @@ public record FilterShape(long bits) {
 
     /** Null for a shared subscription, and for a filter with too many levels. */
     public static @Nullable FilterShape of(TopicFilter filter) {
-        String[] levels = filter.levels();
-        if (filter.isShared() || levels.length > LEVELS_MAX) {
+        String pattern = filter.pattern();
+        long plusLevels = 0;
+        int levels = 1;
+        for (int i = 0; i < pattern.length(); i++) {
+            if (pattern.charAt(i) == '/') {
+                levels++;
+            } else if (pattern.charAt(i) == '+') {
+                plusLevels |= 1L << (levels - 1);
+            }
+        }
+        if (filter.isShared() || levels > LEVELS_MAX) {
             return null;
         }
-        boolean multiLevel = filter.pattern().endsWith("#");
-        long count = levels.length - (multiLevel ? 1L : 0L);
-        long bits = count << LEVELS_MAX | (multiLevel ? MULTI_LEVEL : 0);
-        for (int level = 0; level < count; level++) {
-            bits |= levels[level].equals("+") ? 1L << level : 0;
-        }
-        return new FilterShape(bits);
+        boolean multiLevel = pattern.endsWith("#");
+        long count = levels - (multiLevel ? 1L : 0L);
+        return new FilterShape(count << LEVELS_MAX | (multiLevel ? MULTI_LEVEL : 0) | plusLevels);
     }
 
     /** The filter of this shape that matches the topic, or null if there is none. */

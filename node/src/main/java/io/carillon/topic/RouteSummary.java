@@ -1,10 +1,10 @@
 package io.carillon.topic;
 
+import io.carillon.bytes.PackedTable;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.topic.SummaryPage.Fingerprint;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,23 +14,27 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The routes to all evicted sessions of the cluster, as hashes of their filters. A false positive
- * costs a message that the shard discards. Changed inside the trie's writer lock, read without one.
+ * The routes to all evicted sessions, and most routes to other nodes, as hashes of their filters. A
+ * false positive costs a message that the receiver discards. Changed inside the trie's writer lock,
+ * read without one.
  */
 @AnyThread
 public final class RouteSummary {
-    // An entry has 24 bits of the hash, 16 of the delivery loop, and 24 of a reference count.
-    private static final int TAG_BITS = 24;
-    private static final int COUNT_BITS = 24;
-    private static final int TAG_SHIFT = Long.SIZE - TAG_BITS;
-    private static final int BUCKETS = 1 << (FilterShape.HASH_BITS - TAG_BITS);
+    /** In place of a handle: the route belongs in the tree. */
+    public static final long DECLINED = -1;
+
+    // An entry has 40 bits of hash, 16 of the delivery loop, and 8 of a reference count.
+    private static final int HASH_SHIFT = Long.SIZE - FilterShape.HASH_BITS;
+    private static final int COUNT_BITS = 8;
+    private static final int COUNT_MAX = (1 << COUNT_BITS) - 1;
+
+    /** What the announcement's copy keeps of a summarized route. */
+    private static final int HANDLE_BYTES = 18;
+
     private static final int PAGE_OVERHEAD_BYTES = 160;
     private static final int SHAPES_MAX = 64;
-    private static final long[] EMPTY = {};
 
     /**
      * Clients choose filters, and must not be able to fill one bucket. Odd, so it loses no bits.
@@ -40,10 +44,20 @@ public final class RouteSummary {
     /** Has a bit for each origin: a page has both while its shard's leadership moves. */
     private final Map<String, Integer> pages = new HashMap<>();
 
-    private final Map<FilterShape, Integer> shapeCounts = new LinkedHashMap<>();
+    private final Map<FilterShape, Integer> pageShapeCounts = new LinkedHashMap<>();
+    private volatile List<FilterShape> pageShapes = List.of();
+    final RouteShapes routeShapes = new RouteShapes();
+
+    /** Of pages and routes. Each costs every match one look-up. */
     private volatile List<FilterShape> shapes = List.of();
-    private volatile AtomicReferenceArray<long @Nullable []> buckets =
-            new AtomicReferenceArray<>(0);
+
+    private final Map<FilterShape, Integer> shapeCounts = new LinkedHashMap<>();
+
+    private final PackedTable entries = new PackedTable(1);
+
+    /** The references beyond {@link #COUNT_MAX}, by entry. */
+    private final Map<Long, Integer> overflow = new HashMap<>();
+
     private final Map<Integer, Match> proxies = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
@@ -62,9 +76,9 @@ public final class RouteSummary {
 
     RouteSummary() {}
 
-    /** Each costs every match one hash look-up. */
+    /** The shapes of evicted sessions' filters. */
     public List<FilterShape> shapes() {
-        return shapes;
+        return pageShapes;
     }
 
     /** Adds the shapes of the filters to those in use; returns false if that would be too many. */
@@ -87,7 +101,7 @@ public final class RouteSummary {
     /** The filters that match the topic and that a shard's evicted sessions may have. */
     public List<String> filters(Topic topic, int deliveryLoop) {
         List<String> filters = new ArrayList<>(1);
-        for (FilterShape shape : shapes) {
+        for (FilterShape shape : pageShapes) {
             if (addTo(Match.NONE, shape, topic).targets(deliveryLoop).size() > 0) {
                 filters.add(Objects.requireNonNull(shape.filterFor(topic)));
             }
@@ -95,9 +109,9 @@ public final class RouteSummary {
         return filters;
     }
 
-    /** The match, with a proxy for each shard that may have evicted subscribers. */
-    Match addTo(Match loaded, Topic topic) {
-        Match match = loaded;
+    /** A proxy for each shard or node that may have summarized subscribers. */
+    Match match(Topic topic) {
+        Match match = Match.NONE;
         List<FilterShape> all = shapes;
         for (int i = 0; i < all.size(); i++) {
             match = addTo(match, all.get(i), topic);
@@ -111,16 +125,37 @@ public final class RouteSummary {
             return found;
         }
         Match match = found;
-        long tag = key(hash, 0) >>> TAG_SHIFT;
-        for (long entry : bucket(hash)) {
-            if (entry >>> TAG_SHIFT == tag) {
-                match =
-                        match.union(
-                                Objects.requireNonNull(
-                                        proxies.get((int) (entry >>> COUNT_BITS) & 0xFFFF)));
-            }
+        long key = key(hash, 0);
+        long[] bucket = entries.bucket(key);
+        for (int at = entries.seek(bucket, key);
+                at < bucket.length && (bucket[at] ^ key) >>> HASH_SHIFT == 0;
+                at++) {
+            Match proxy =
+                    Objects.requireNonNull(proxies.get((int) (bucket[at] >>> COUNT_BITS) & 0xFFFF));
+            match = match.isEmpty() ? proxy : match.union(proxy);
         }
         return match;
+    }
+
+    /** Adds a route; returns its handle, or {@link #DECLINED}. */
+    long add(RemoteSubscribers remote, Fingerprint filter) {
+        int slot = routeShapes.acquire(filter.shape());
+        if (slot < 0) {
+            return DECLINED;
+        }
+        // A departed node's delivery loop is reused.
+        if (proxies.getOrDefault(remote.deliveryLoop(), Match.NONE).find(remote) == null) {
+            proxies.put(remote.deliveryLoop(), Match.of(remote.target()));
+        }
+        count(filter, remote.deliveryLoop(), 1);
+        bytes.addAndGet(HANDLE_BYTES);
+        return filter.hash() << Byte.SIZE | slot;
+    }
+
+    void remove(RemoteSubscribers remote, long handle) {
+        FilterShape shape = routeShapes.release((int) handle & 0xFF);
+        count(new Fingerprint(shape, handle >>> Byte.SIZE), remote.deliveryLoop(), -1);
+        bytes.addAndGet(-HANDLE_BYTES);
     }
 
     /** Adds or removes a page; returns true if that can alter a match. */
@@ -143,50 +178,50 @@ public final class RouteSummary {
     }
 
     private void count(int deliveryLoop, String page, int by) {
-        if (buckets.length() == 0) {
-            buckets = new AtomicReferenceArray<>(BUCKETS);
-        }
+
         proxies.computeIfAbsent(deliveryLoop, loop -> Match.of(new Proxy(loop).target()));
         for (List<Fingerprint> filters : SummaryPage.decode(page).values()) {
             for (Fingerprint filter : filters) {
-                count(filter.hash(), deliveryLoop, by);
-                shapeCounts.merge(filter.shape(), by, Integer::sum);
+                count(filter, deliveryLoop, by);
+                pageShapeCounts.merge(filter.shape(), by, Integer::sum);
             }
         }
-        shapeCounts.values().removeIf(count -> count == 0);
-        shapes = List.copyOf(shapeCounts.keySet());
+        pageShapeCounts.values().removeIf(count -> count == 0);
+        pageShapes = List.copyOf(pageShapeCounts.keySet());
         bytes.addAndGet((long) by * (page.length() + PAGE_OVERHEAD_BYTES));
     }
 
-    private void count(long hash, int deliveryLoop, int by) {
-        long[] bucket = bucket(hash);
-        long key = key(hash, deliveryLoop);
-        int at = 0;
-        while (at < bucket.length && bucket[at] >>> COUNT_BITS != key >>> COUNT_BITS) {
-            at++;
+    private void count(Fingerprint filter, int deliveryLoop, int by) {
+        countEntry(key(filter.hash(), deliveryLoop), by);
+        if (shapeCounts.merge(filter.shape(), by, Integer::sum) == 0) {
+            shapeCounts.remove(filter.shape());
         }
-        if (at < bucket.length && bucket[at] + by != key) {
-            bucket[at] += by; // readers ignore the count
+        if (shapeCounts.size() != shapes.size()) {
+            shapes = List.copyOf(shapeCounts.keySet());
+        }
+    }
+
+    private void countEntry(long key, int by) {
+        long[] bucket = entries.bucket(key);
+        int at = entries.seek(bucket, key);
+        long count = at < bucket.length && (bucket[at] & ~COUNT_MAX) == key ? bucket[at] - key : 0;
+        if (count == COUNT_MAX && (by > 0 || overflow.containsKey(key))) {
+            if (overflow.merge(key, by, Integer::sum) == 0) {
+                overflow.remove(key);
+            }
             return;
         }
-        long[] changed = Arrays.copyOf(bucket, bucket.length + by);
-        if (at < changed.length) {
-            changed[at] = by > 0 ? key + 1 : bucket[changed.length];
+        if (count + by > 0) {
+            entries.add(key + count + by); // first, so that no match sees a gap
+            bytes.addAndGet(Long.BYTES);
         }
-        buckets.set(index(hash), changed);
-        bytes.addAndGet((long) by * Long.BYTES);
-    }
-
-    private long[] bucket(long hash) {
-        long[] bucket = buckets.get(index(hash));
-        return bucket == null ? EMPTY : bucket;
-    }
-
-    private int index(long hash) {
-        return (int) ((hash * secret) >>> TAG_BITS) & (BUCKETS - 1);
+        if (count > 0) {
+            entries.remove(key + count);
+            bytes.addAndGet(-Long.BYTES);
+        }
     }
 
     private long key(long hash, int deliveryLoop) {
-        return (hash * secret) << TAG_SHIFT | (long) deliveryLoop << COUNT_BITS;
+        return (hash * secret) << HASH_SHIFT | (long) deliveryLoop << COUNT_BITS;
     }
 }

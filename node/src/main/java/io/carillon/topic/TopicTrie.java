@@ -53,24 +53,34 @@ public final class TopicTrie {
      * instead.
      */
     public Match match(Topic topic) {
-        // In this order: an evicted session enters the summary before it leaves the tree.
-        return writer.summary.addTo(matchLoaded(topic), topic);
+        return match(topic, true);
     }
 
-    /** The same without the proxies of evicted sessions. */
+    /** The same without the {@link #summary}. */
     public Match matchLoaded(Topic topic) {
+        return match(topic, false);
+    }
+
+    private Match match(Topic topic, boolean withSummary) {
+        Found found;
+        Match summarized;
         for (int i = 0; i < DISTURBED_WALKS_MAX; i++) {
             long before = version.get();
-            Found found = Walk.find(tree.root(), topic.utf8());
+            found = Walk.find(tree.root(), topic.utf8());
+            summarized = withSummary ? writer.summary.match(topic) : Match.NONE;
             if (version.get() == before) {
-                return Walk.union(found);
+                return union(found, summarized);
             }
         }
-        Found found;
         synchronized (writing) {
             found = Walk.find(tree.root(), topic.utf8());
+            summarized = withSummary ? writer.summary.match(topic) : Match.NONE;
         }
-        return Walk.union(found);
+        return union(found, summarized);
+    }
+
+    private static Match union(@Nullable Found found, Match summarized) {
+        return found == null ? summarized : Walk.union(found).union(summarized);
     }
 
     public RouteSummary summary() {
@@ -85,9 +95,37 @@ public final class TopicTrie {
         }
     }
 
+    /**
+     * Adds a route to the {@link #summary} instead of the tree.
+     *
+     * @return the handle for {@link #release}, or {@link RouteSummary#DECLINED}
+     */
+    public long summarize(RemoteSubscribers remote, TopicFilter filter) {
+        FilterShape shape = FilterShape.of(filter);
+        if (shape == null) {
+            return RouteSummary.DECLINED;
+        }
+        byte[] pattern = patternOf(filter);
+        SummaryPage.Fingerprint fingerprint =
+                new SummaryPage.Fingerprint(shape, shape.hash(pattern));
+        synchronized (writing) {
+            return writer.summarize(remote, fingerprint, pattern);
+        }
+    }
+
+    /** Removes a summarized route. Without its filter, all cached matches become stale. */
+    public void release(RemoteSubscribers remote, long handle, @Nullable String filter) {
+        byte[] pattern = (filter == null ? "#" : filter).getBytes(StandardCharsets.UTF_8);
+        synchronized (writing) {
+            writer.release(remote, handle, pattern);
+        }
+    }
+
     /** Estimated heap use of the routes to other nodes and to evicted sessions. */
     public long routeBytes() {
-        return ROUTE_BYTES * routeCount() + writer.summary.bytes();
+        synchronized (writing) {
+            return ROUTE_BYTES * writer.routes() + writer.summary.bytes();
+        }
     }
 
     /** The subscriptions themselves, for people. */
@@ -332,11 +370,11 @@ public final class TopicTrie {
     /** The number of filters that somebody elsewhere wants, counted once for each stand-in. */
     public long routeCount() {
         synchronized (writing) {
-            return writer.routes();
+            return writer.routes() + writer.summarizedRoutes();
         }
     }
 
-    /** The number of filters that differ in their text, of this node and of others. */
+    /** The number of distinct filters in the tree. */
     public long filterCount() {
         synchronized (writing) {
             return writer.filters();

@@ -30,6 +30,7 @@ final class Writer {
     private long subscriptions;
     private long sharedSubscriptions;
     private long routes;
+    private long summarizedRoutes;
     private long filters;
     private boolean anyPartitioned;
 
@@ -57,6 +58,10 @@ final class Writer {
 
     long routes() {
         return routes;
+    }
+
+    long summarizedRoutes() {
+        return summarizedRoutes;
     }
 
     long filters() {
@@ -113,6 +118,21 @@ final class Writer {
             count(subscriber, filter, -1);
         }
         return removed;
+    }
+
+    long summarize(RemoteSubscribers remote, SummaryPage.Fingerprint filter, byte[] pattern) {
+        long handle = summary.add(remote, filter);
+        if (handle != RouteSummary.DECLINED) {
+            summarizedRoutes++;
+            changed(pattern);
+        }
+        return handle;
+    }
+
+    void release(RemoteSubscribers remote, long handle, byte[] pattern) {
+        summary.remove(remote, handle);
+        summarizedRoutes--;
+        changed(pattern);
     }
 
     void summarize(int deliveryLoop, String page, RouteSummary.Origin origin, boolean present) {
@@ -262,6 +282,7 @@ final class Writer {
     private void count(Subscriber subscriber, TopicFilter filter, int by) {
         if (subscriber instanceof RemoteSubscribers) {
             routes += by;
+            summary.routeShapes.countInTree(filter, by);
         } else {
             subscriptions += by;
             sharedSubscriptions += filter.isShared() ? by : 0;

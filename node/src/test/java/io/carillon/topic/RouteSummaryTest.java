@@ -85,6 +85,18 @@ class RouteSummaryTest {
     }
 
     @Test
+    void aPopularFilterMatchesUntilItsLastSessionLeaves() {
+        for (int i = 0; i < 600; i++) {
+            trie.summarize(1, page(i, "all"), RouteSummary.Origin.PEER, true);
+        }
+        for (int i = 0; i < 600; i++) {
+            assertEquals(1, trie.match(Topic.of("all")).targetCount());
+            trie.summarize(1, page(i, "all"), RouteSummary.Origin.PEER, false);
+        }
+        assertEquals(0, trie.routeBytes());
+    }
+
+    @Test
     void theStoredFormDoesNotChange() {
         assertEquals(
                 "000001430000000000000200000000000000070100007fb5fbe8f0",

@@ -9,6 +9,16 @@ package io.carillon.cluster.interest;
 record Digest(long count, long high, long low) {
     static final Digest EMPTY = new Digest(0, 0, 0);
 
+    Digest plus(Digest other) {
+        return new Digest(count + other.count, high + other.high, low + other.low);
+    }
+
+    /** With a fingerprint added (sign 1) or removed (sign -1). */
+    Digest plus(long fingerprint, int sign) {
+        return new Digest(
+                count + sign, high + sign * highOf(fingerprint), low + sign * lowOf(fingerprint));
+    }
+
     static long highOf(long fingerprint) {
         long h = (fingerprint ^ 0x6a09e667f3bcc909L) * 0xbf58476d1ce4e5b9L;
         h = (h ^ (h >>> 29)) * 0x94d049bb133111ebL;

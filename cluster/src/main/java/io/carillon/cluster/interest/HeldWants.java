@@ -1,20 +1,22 @@
 package io.carillon.cluster.interest;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The strings of another source as the listener knows them: each change goes to both. The listener
- * lags only during {@link #adopt}. On the loop.
+ * The strings of another source, each either whole or summarized by the listener. The listener lags
+ * only during {@link #adopt}. On the loop.
  */
 final class HeldWants {
-    private static final int CHANGES_PER_CALL_MAX = 1_024;
-
     private final InterestContext here;
     private final InterestSource source;
-    private WantTable table = new WantTable();
+    private WantTable whole = new WantTable();
+    private HandleTable summarized = new HandleTable();
+
+    /** These empty {@link #whole} in hash order; trimming meanwhile would crowd the rest. */
+    private int adoptions;
 
     HeldWants(InterestContext here, InterestSource source) {
         this.here = here;
@@ -23,36 +25,72 @@ final class HeldWants {
 
     /** Strings will come in the order of their hashes, up to so many in all. */
     void reserve(long strings) {
-        table.reserve(strings);
+        whole.reserve(strings - summarized.size());
+        summarized.reserve(strings - whole.size());
     }
 
     void trim() {
-        table.trim();
+        if (adoptions == 0) {
+            whole.trim();
+        }
     }
 
-    /** To be read only. */
-    WantTable table() {
-        return table;
+    int size() {
+        return whole.size() + summarized.size();
     }
 
-    /** Applies what is news, in calls of bounded size. */
+    long bytes() {
+        return whole.bytes() + summarized.bytes();
+    }
+
+    Digest digest(Range range) {
+        return range.bits() == 0 ? whole.digest().plus(summarized.digest()) : digests(range, 0)[0];
+    }
+
+    /** See {@link WantTable#digests}. */
+    Digest[] digests(Range range, int moreBits) {
+        Digest[] parts = whole.digests(range, moreBits);
+        summarized.forEachHash(
+                range,
+                hash -> {
+                    int part = moreBits == 0 ? 0 : range.partOf(hash, moreBits);
+                    parts[part] = parts[part].plus(hash, 1);
+                });
+        return parts;
+    }
+
+    /** Applies the changes that are new, in order. */
     void apply(List<? extends Change> changes) {
-        for (int from = 0; from < changes.size(); from += CHANGES_PER_CALL_MAX) {
-            applyOnce(changes.subList(from, Math.min(changes.size(), from + CHANGES_PER_CALL_MAX)));
+        for (Change change : changes) {
+            long hash = here.hash().of(change.string());
+            switch (change) {
+                case Change.Add add -> add(hash, add);
+                case Change.Remove _ -> remove(hash, change.string());
+            }
         }
     }
 
     /** Makes the range hold just these. */
     void replace(Range range, List<Change.Add> wants) {
-        Set<String> wanted = HashSet.newHashSet(wants.size());
-        wants.forEach(each -> wanted.add(each.string()));
-        List<Change> changes = new ArrayList<>(wants);
-        for (Change.Add each : table.wants(range)) {
-            if (!wanted.contains(each.string())) {
-                changes.add(new Change.Remove(each.string()));
+        Set<Long> wanted = HashSet.newHashSet(wants.size());
+        for (Change.Add each : wants) {
+            long hash = here.hash().of(each.string());
+            wanted.add(hash);
+            add(hash, each);
+        }
+        for (Change.Add each : whole.wants(range)) {
+            long hash = here.hash().of(each.string());
+            if (!wanted.contains(hash)) {
+                remove(hash, each.string());
             }
         }
-        apply(changes);
+        summarized.forEachHash(
+                range,
+                hash -> {
+                    if (!wanted.contains(hash)) {
+                        release(summarized.remove(hash), null);
+                    }
+                });
     }
 
     /**
@@ -60,48 +98,98 @@ final class HeldWants {
      * listener in slices.
      */
     void adopt(WantTable strings, Runnable whenListenerUpdated) {
-        WantTable former = table;
-        table = strings;
+        int count = strings.size() + size();
+        WantTable formerWhole = whole;
+        HandleTable formerSummarized = summarized;
+        whole = strings;
+        summarized = new HandleTable();
+        summarized.reserve(strings.size());
+        adoptions++;
         here.scans()
                 .add(
-                        strings.size() + former.size(),
+                        count,
                         range -> {
-                            List<Change> changes = new ArrayList<>(table.wants(range));
-                            missing(former, range)
-                                    .forEach(each -> changes.add(new Change.Remove(each.string())));
-                            notifyListener(changes);
+                            whole.wants(range).forEach(this::handOver);
+                            retire(formerWhole, formerSummarized, range);
                             return true;
                         },
-                        whenListenerUpdated);
+                        () -> {
+                            adoptions--;
+                            whenListenerUpdated.run();
+                        });
     }
 
     /** The strings that the other table has in the range and this one lacks. */
     List<Change.Add> missing(WantTable other, Range range) {
         List<Change.Add> missing = other.wants(range);
-        missing.removeIf(each -> table.contains(here.hash().of(each.string()), each.string()));
+        missing.removeIf(
+                each -> {
+                    long hash = here.hash().of(each.string());
+                    return summarized.contains(hash) || whole.contains(hash, each.string());
+                });
         return missing;
     }
 
-    private void applyOnce(List<? extends Change> changes) {
-        List<Change> news = new ArrayList<>(changes.size());
-        for (Change each : changes) {
-            long hash = here.hash().of(each.string());
-            boolean isNew =
-                    switch (each) {
-                        case Change.Add add -> table.put(hash, add.string(), add.attributes());
-                        case Change.Remove remove -> table.remove(hash, remove.string());
-                    };
-            if (isNew) {
-                news.add(each);
-            }
+    private void handOver(Change.Add want) {
+        long hash = here.hash().of(want.string());
+        if (want.attributes().isEmpty() && summarize(hash, want.string())) {
+            whole.remove(hash, want.string());
+            // A change during the adoption may have given it to the listener whole.
+            here.listener().changed(source, new Change.Remove(want.string()));
+        } else {
+            notifyListener(want);
         }
-        notifyListener(news);
     }
 
-    private void notifyListener(List<Change> news) {
-        if (!news.isEmpty()) {
-            here.counters().changesApplied += news.size();
-            here.listener().changed(source, news);
+    private void retire(WantTable strings, HandleTable handles, Range range) {
+        for (Change.Add each : strings.wants(range)) {
+            if (!whole.contains(here.hash().of(each.string()), each.string())) {
+                notifyListener(new Change.Remove(each.string()));
+            }
         }
+        handles.forEachHash(range, hash -> release(handles.remove(hash), null));
+    }
+
+    private void add(long hash, Change.Add want) {
+        String string = want.string();
+        if (want.attributes().isEmpty()
+                && !whole.contains(hash, string)
+                && (summarized.contains(hash) || summarize(hash, string))) {
+            return;
+        }
+        if (whole.put(hash, string, want.attributes())) {
+            notifyListener(want);
+            release(summarized.remove(hash), string); // it may have had no attributes before
+        }
+    }
+
+    private void remove(long hash, String string) {
+        if (whole.remove(hash, string)) {
+            notifyListener(new Change.Remove(string));
+        } else {
+            release(summarized.remove(hash), string);
+        }
+    }
+
+    private boolean summarize(long hash, String string) {
+        long handle = here.listener().summarize(source, string);
+        if (handle == WantsListener.NO_HANDLE) {
+            return false;
+        }
+        summarized.add(hash, handle);
+        here.counters().changesApplied++;
+        return true;
+    }
+
+    private void release(long handle, @Nullable String string) {
+        if (handle != WantsListener.NO_HANDLE) {
+            here.counters().changesApplied++;
+            here.listener().release(source, handle, string);
+        }
+    }
+
+    private void notifyListener(Change change) {
+        here.counters().changesApplied++;
+        here.listener().changed(source, change);
     }
 }

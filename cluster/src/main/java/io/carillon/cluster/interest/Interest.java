@@ -242,11 +242,9 @@ public final class Interest implements AutoCloseable {
         here.loop().assertInside();
         return new InterestStats(
                 localSources.all().stream().mapToLong(each -> each.table().size()).sum(),
-                remoteSources.all().stream().mapToLong(each -> each.held().table().size()).sum(),
+                remoteSources.all().stream().mapToLong(each -> each.held().size()).sum(),
                 localSources.all().stream().mapToLong(each -> each.table().bytes()).sum()
-                        + remoteSources.all().stream()
-                                .mapToLong(each -> each.held().table().bytes())
-                                .sum(),
+                        + remoteSources.all().stream().mapToLong(each -> each.held().bytes()).sum(),
                 (int) remoteSources.all().stream().filter(each -> !each.isComplete()).count(),
                 barriers.waiting(),
                 counters.changesAnnounced,

@@ -24,6 +24,7 @@ final class MessageCodec {
     private static final int PAGE = 6;
     private static final int SPLIT = 7;
     private static final int SHARED_PAGE = 8;
+    private static final int COMPRESSED_PAGE = 9;
 
     private MessageCodec() {}
 
@@ -144,6 +145,15 @@ final class MessageCodec {
         return out.toBytes();
     }
 
+    /** The form of an encoded page from feature level 3 on. */
+    static byte[] compress(byte[] page) {
+        return new FieldWriter(page.length)
+                .putByte(VERSION)
+                .putByte(COMPRESSED_PAGE)
+                .putBytes(PageCompression.deflate(page))
+                .toBytes();
+    }
+
     /**
      * The page of these bytes.
      *
@@ -152,6 +162,12 @@ final class MessageCodec {
     static SharedPage decodeSharedPage(byte[] bytes) {
         FieldReader in = reader(bytes);
         int kind = kind(in);
+        if (kind == COMPRESSED_PAGE) {
+            byte[] compressed = in.getBytes();
+            requireEnd(in);
+            in = reader(PageCompression.inflate(compressed));
+            kind = kind(in);
+        }
         if (kind != SHARED_PAGE) {
             throw new MalformedMessage("no page is of kind " + kind);
         }

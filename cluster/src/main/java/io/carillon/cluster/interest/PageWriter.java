@@ -92,12 +92,12 @@ final class PageWriter {
             return true;
         }
         return ticks % SMALL_SOURCE_TICKS == 0
-                && (here.pages().takesSmallSources() || !presentOf(announcer.source()).isEmpty());
+                && (here.pages().atLevel3() || !presentOf(announcer.source()).isEmpty());
     }
 
     private PageLayout chooseLayout(Announcer announcer) {
         List<PageLayout> fitting =
-                here.pages().takesSmallSources()
+                here.pages().atLevel3()
                         ? PageLayout.candidates(announcer.table().size())
                         : List.of(PageLayout.LARGE);
         PageLayout layout = layouts.get(announcer.source());
@@ -142,7 +142,12 @@ final class PageWriter {
                 byte[] content =
                         MessageCodec.encode(new SharedPage(announcer.sourceEpoch(), wants));
                 its.set(number);
-                pages.add(new Page(key, content));
+                pages.add(
+                        new Page(
+                                key,
+                                here.pages().atLevel3()
+                                        ? MessageCodec.compress(content)
+                                        : content));
                 bytes += PageKey.BYTES + content.length;
             } else if (its.get(number)) {
                 pages.add(new Page(key, null));

@@ -106,7 +106,7 @@ final class RemoteInterest {
         if (continues && (phase == Phase.REPAIRING || phase == Phase.READING)) {
             return;
         }
-        if (held.table().digest().equals(state.digest())) {
+        if (held.digest(Range.ALL).equals(state.digest())) {
             version = state.version();
             completed();
             return;
@@ -246,7 +246,7 @@ final class RemoteInterest {
         int withdrawal = ++withdrawals;
         here.scans()
                 .add(
-                        held.table().size(),
+                        held.size(),
                         range -> {
                             if (!isCurrent(withdrawal)) {
                                 return false;

@@ -104,7 +104,7 @@ final class Repair {
         if (range.bits() == 0) {
             remote.held().reserve(split.parts().stream().mapToLong(Digest::count).sum());
         }
-        Digest[] own = remote.held().table().digests(range, split.moreBits());
+        Digest[] own = remote.held().digests(range, split.moreBits());
         for (int i = 0; i < own.length; i++) {
             if (!split.parts().get(i).equals(own[i])) {
                 long strings = Math.max(split.parts().get(i).count(), own[i].count());
@@ -117,7 +117,7 @@ final class Repair {
         while (asked.size() < ASKED_MAX && !toAsk.isEmpty() && stringsAsked() < STRINGS_ASKED_MAX) {
             Range range = toAsk.peek().range();
             long id = here.counters().rangesAsked + 1; // unlike any other on this node
-            Ask ask = new Ask(sourceEpoch, id, range, remote.held().table().digest(range));
+            Ask ask = new Ask(sourceEpoch, id, range, remote.held().digest(range));
             if (!here.send(announcingNode, ask)) {
                 return;
             }

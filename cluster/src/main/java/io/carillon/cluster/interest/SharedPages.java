@@ -37,10 +37,10 @@ public interface SharedPages {
     record Page(PageKey key, byte @Nullable [] content) {}
 
     /**
-     * False below feature level 3, where Hazelcast's traffic may be plaintext despite TLS on the
-     * links.
+     * Below feature level 3 pages are not compressed, and small sources are not written, because
+     * Hazelcast's traffic may be plaintext despite TLS on the links.
      */
-    default boolean takesSmallSources() {
+    default boolean atLevel3() {
         return true;
     }
 

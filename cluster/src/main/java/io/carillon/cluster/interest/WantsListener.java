@@ -1,17 +1,33 @@
 package io.carillon.cluster.interest;
 
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Hears what owners want that others speak for, so that it can be looked up. */
+/**
+ * Indexes the strings that other nodes announce. Everything is removed again before its source is
+ * forgotten. Called on the loop; must not throw.
+ */
 @FunctionalInterface
 public interface WantsListener {
+    long NO_HANDLE = -1;
+
     /**
-     * Applies the changes, in their order; on return they hold. An {@link Change.Add} of a string
-     * that is known brings new attributes. A {@link Change.Remove} of an unknown string does
-     * nothing. What was added is removed again before its owner is forgotten. At most a few
-     * thousand a call. On the loop; must not throw.
-     *
-     * <p>Whoever keeps a string should keep this very instance: it is kept here, too.
+     * Applies a change to the strings that are not summarized. Adding a known string replaces its
+     * attributes, and removing an unknown one does nothing.
      */
-    void changed(InterestSource source, List<Change> changes);
+    void changed(InterestSource source, Change change);
+
+    /**
+     * Offers a new string without attributes. If the listener returns a handle, it has added the
+     * string, and only its hash and that handle are kept. Otherwise {@link #changed} follows.
+     */
+    default long summarize(InterestSource source, String string) {
+        return NO_HANDLE;
+    }
+
+    /**
+     * Undoes one call of {@link #summarize}.
+     *
+     * @param string null unless the announcer has named it
+     */
+    default void release(InterestSource source, long handle, @Nullable String string) {}
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record LookupPages(LookupMap map, BooleanSupplier finalized, BooleanSupplier serving)
         implements SharedPages {
     @Override
-    public boolean takesSmallSources() {
+    public boolean atLevel3() {
         return finalized.getAsBoolean();
     }
 

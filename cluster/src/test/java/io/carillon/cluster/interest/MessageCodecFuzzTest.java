@@ -44,7 +44,8 @@ class MessageCodecFuzzTest {
                                         new Message.Page(shard, 5, 9, wants),
                                         new Message.Split(node, 5, 9, 1, List.of(digest, digest)))
                                 .map(MessageCodecFuzzTest::encode),
-                        Stream.of(MessageCodec.encode(new MessageCodec.SharedPage(node, wants))))
+                        Stream.of(MessageCodec.encode(new MessageCodec.SharedPage(node, wants)))
+                                .flatMap(page -> Stream.of(page, MessageCodec.compress(page))))
                 .map(bytes -> Arguments.of((Object) bytes));
     }
 

@@ -79,6 +79,17 @@ class MessageCodecTest {
     }
 
     @Test
+    void aCompressedPageIsReadUnlessItIsCorruptOrHuge() {
+        SharedPage page = new SharedPage(SHARD, WANTS);
+        byte[] bytes = MessageCodec.compress(MessageCodec.encode(page));
+        assertEquals(page, MessageCodec.decodeSharedPage(bytes));
+        bytes[bytes.length - 1]++;
+        assertThrows(MalformedMessage.class, () -> MessageCodec.decodeSharedPage(bytes));
+        byte[] huge = PageCompression.deflate(new byte[5 << 20]);
+        assertThrows(MalformedMessage.class, () -> PageCompression.inflate(huge));
+    }
+
+    @Test
     void anotherVersionIsNamed() {
         byte[] bytes = MessageCodec.encode(new Message.Same(NODE, 1, 2));
         bytes[0] = 2;

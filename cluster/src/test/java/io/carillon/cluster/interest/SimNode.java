@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A node with its loop, and what its listener was told. A restart forgets all but the starts. */
 final class SimNode {
@@ -88,7 +90,7 @@ final class SimNode {
                                         loop,
                                         (to, message) -> network.send(this, to, message),
                                         network.pages.of(id),
-                                        this::changed,
+                                        new Listener(),
                                         prior,
                                         settings,
                                         peer -> owedMillis.getOrDefault(peer, 0L),
@@ -177,20 +179,61 @@ final class SimNode {
         return value == 0 ? Attributes.NONE : Attributes.of(new byte[] {(byte) value});
     }
 
-    private void changed(InterestSource source, List<Change> changes) {
-        told += changes.size();
-        Map<String, Attributes> wants = applied.computeIfAbsent(source, _ -> new HashMap<>());
-        for (Change each : changes) {
-            switch (each) {
-                case Change.Add add -> wants.put(add.string(), add.attributes());
-                case Change.Remove remove -> {
-                    wants.remove(remove.string());
-                    whenTakenBack.accept(source, remove.string());
-                }
+    private record Want(InterestSource source, String string) {}
+
+    /**
+     * Summarizes two of three strings that it is offered, so a string changes its form over time.
+     */
+    private final class Listener implements WantsListener {
+        private final Map<Want, Attributes> whole = new HashMap<>();
+        private final Map<Long, Want> handles = new HashMap<>();
+        private final Map<Want, Integer> references = new HashMap<>();
+        private long offers;
+
+        @Override
+        public void changed(InterestSource source, Change change) {
+            Want want = new Want(source, change.string());
+            if (change instanceof Change.Add add) {
+                whole.put(want, add.attributes());
+                update(want);
+            } else if (whole.remove(want) != null) {
+                update(want);
             }
         }
-        if (wants.isEmpty()) {
-            applied.remove(source);
+
+        @Override
+        public long summarize(InterestSource source, String string) {
+            if (++offers % 3 == 0) {
+                return NO_HANDLE;
+            }
+            Want want = new Want(source, string);
+            handles.put(offers, want);
+            references.merge(want, 1, Integer::sum);
+            update(want);
+            return offers;
+        }
+
+        @Override
+        public void release(InterestSource source, long handle, @Nullable String string) {
+            Want want = Objects.requireNonNull(handles.remove(handle), "released twice");
+            assertEquals(want, new Want(source, string == null ? want.string() : string));
+            references.merge(want, -1, Integer::sum);
+            update(want);
+        }
+
+        private void update(Want want) {
+            told++;
+            Map<String, Attributes> wants =
+                    applied.computeIfAbsent(want.source(), _ -> new HashMap<>());
+            if (whole.containsKey(want) || references.getOrDefault(want, 0) > 0) {
+                wants.put(want.string(), whole.getOrDefault(want, Attributes.NONE));
+            } else {
+                wants.remove(want.string());
+                whenTakenBack.accept(want.source(), want.string());
+            }
+            if (wants.isEmpty()) {
+                applied.remove(want.source());
+            }
         }
     }
 }

@@ -14,16 +14,15 @@ import io.carillon.topic.SummaryPage;
 import io.carillon.topic.TopicTrie;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Puts what the transient subscribers of other nodes and the shards led elsewhere want into the
- * trie. That keeps none of the strings: a route costs its place there and nothing else. On the
- * cluster loop.
+ * trie, as hashes where it accepts them. On the cluster loop.
  */
 final class Incoming implements WantsListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.route");
@@ -32,6 +31,7 @@ final class Incoming implements WantsListener {
     private final TopicTrie trie;
     private final RemoteShard[] shards;
     private final PeerNodes peers;
+    private boolean warnedOfShards;
 
     /** The routes that want only some partitions; each has a proxy of its own. */
     private final Map<ShardRoute, RemoteShard> partitioned = new HashMap<>();
@@ -47,35 +47,65 @@ final class Incoming implements WantsListener {
     }
 
     @Override
-    public void changed(InterestSource source, List<Change> changes) {
-        switch (source) {
-            case InterestSource.OfNode(var node) ->
-                    peers.count(node, applyAll(peers.of(node), changes));
-            case InterestSource.OfShard(var shard) -> {
-                if (shard.number() < shards.length) {
-                    applyAll(shards[shard.number()], changes);
-                } else {
-                    LOG.warn(
-                            "another node announces routes for {}, but there are {} shards: give all nodes the same"
-                                    + " cluster.shards",
-                            shard,
-                            shards.length);
-                }
+    public void changed(InterestSource source, Change change) {
+        RemoteSubscribers remote = proxyOf(source);
+        if (remote == null) {
+            if (!warnedOfShards) {
+                warnedOfShards = true;
+                LOG.warn(
+                        "another node announces routes for {}, but there are {} shards: give all nodes the same cluster.shards",
+                        source,
+                        shards.length);
             }
+            return;
+        }
+        int added = 0;
+        try {
+            added = apply(remote, change);
+        } catch (InvalidTopic e) {
+            LOG.warn("a route to {} has an invalid topic filter: {}", remote, e.getMessage());
+        }
+        count(remote, added);
+    }
+
+    @Override
+    public long summarize(InterestSource source, String string) {
+        RemoteSubscribers remote = proxyOf(source);
+        if (remote == null || SummaryPage.isPage(string)) {
+            return NO_HANDLE;
+        }
+        try {
+            long handle = trie.summarize(remote, TopicFilter.of(string));
+            if (handle == RouteSummary.DECLINED) {
+                return NO_HANDLE;
+            }
+            count(remote, 1);
+            return handle;
+        } catch (InvalidTopic _) {
+            return NO_HANDLE; // logged with the change that follows
         }
     }
 
-    /** How many routes the stand-in has more than before. */
-    private int applyAll(RemoteSubscribers remote, List<Change> changes) {
-        int more = 0;
-        for (Change change : changes) {
-            try {
-                more += apply(remote, change);
-            } catch (InvalidTopic e) {
-                LOG.warn("a route to {} has an invalid topic filter: {}", remote, e.getMessage());
-            }
+    @Override
+    public void release(InterestSource source, long handle, @Nullable String string) {
+        RemoteSubscribers remote = Objects.requireNonNull(proxyOf(source));
+        trie.release(remote, handle, string);
+        count(remote, -1);
+    }
+
+    /** Null for a shard that this node does not have. */
+    private @Nullable RemoteSubscribers proxyOf(InterestSource source) {
+        return switch (source) {
+            case InterestSource.OfNode(var node) -> peers.of(node);
+            case InterestSource.OfShard(var shard) ->
+                    shard.number() < shards.length ? shards[shard.number()] : null;
+        };
+    }
+
+    private void count(RemoteSubscribers remote, int added) {
+        if (remote instanceof PeerNode peer) {
+            peers.count(peer.node(), added);
         }
-        return more;
     }
 
     private void route(RemoteShard whole, TopicFilter filter, Change change) {

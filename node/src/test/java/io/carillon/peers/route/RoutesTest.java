@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LiveMatch;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.RouteSummary;
 import io.carillon.topic.Subscriber;
@@ -101,6 +102,70 @@ class RoutesTest {
         }
         lead(shard(b), b, 2);
         cluster.nodes.forEach(node -> assertEquals(0, node.trie.routeBytes()));
+    }
+
+    @Test
+    void peersKeepOnlyHashesOfAFleetThroughALeaderChange() {
+        int devices = 1_000;
+        for (int i = 0; i < devices; i++) {
+            store("d" + i, "dev/" + i + "/cmd/#");
+            a.subscribe("clean/" + i + "/+");
+        }
+        TestShard onA = shard(a);
+        lead(onA, a, 1);
+        LiveMatch cached = c.trie.live(Topic.of("dev/0/cmd"));
+        assertEquals(1, cached.now().targetCount());
+
+        a.shardLoop.execute(onA::follow);
+        cluster.settle();
+        stored.remove("d0");
+        lead(shard(b), b, 2);
+
+        assertTrue(cached.now().isEmpty());
+        for (int i = 1; i < devices; i++) {
+            assertEquals(List.of("shard 1"), a.receivers("dev/" + i + "/cmd/x"));
+            assertEquals(List.of("d" + i), b.receivers("dev/" + i + "/cmd/x"));
+            assertEquals(List.of("shard 1"), c.receivers("dev/" + i + "/cmd/x"));
+            assertEquals(List.of("node node-0"), c.receivers("clean/" + i + "/x"));
+            assertEquals(List.of(), c.receivers("dev/" + i + "/data"));
+        }
+        assertEquals(2L * devices - 1, c.trie.routeCount());
+        assertTrue(c.trie.filterCount() <= 5, "in the tree: " + c.trie.filterCount());
+        assertTrue(a.trie.routeBytes() < 30L * devices, "the former leader summarizes too");
+        assertTrue(
+                cluster.sharedMapBytes() < 10 * c.trie.routeCount(),
+                "bytes: " + cluster.sharedMapBytes());
+    }
+
+    @Test
+    void summarizedRoutesFollowTheReuseOfADeliveryLoop() {
+        a.subscribe("t/1");
+        a.subscribe("t/2");
+        cluster.settle();
+        cluster.down(a);
+        c.loop.execute(() -> c.routes.nodeGone(a.id));
+        cluster.settle();
+        assertEquals(0, c.trie.routeBytes());
+
+        LiveMatch cached = c.trie.live(Topic.of("t/2"));
+        assertTrue(cached.now().isEmpty());
+        b.subscribe("t/1");
+        TestSession second = b.subscribe("t/2");
+        cluster.settle();
+        assertEquals(List.of("node node-1"), c.receivers("t/2"));
+        assertEquals(1, cached.now().targetCount());
+        b.unsubscribe(second, "t/2");
+        cluster.settle();
+        assertTrue(cached.now().isEmpty());
+    }
+
+    @Test
+    void rareShapesStayInTheTree() {
+        for (int levels = 1; levels <= 50; levels++) {
+            a.subscribe("x/".repeat(levels) + "#");
+        }
+        cluster.settle();
+        assertEquals(50, b.trie.filterCount());
     }
 
     @Test
