@@ -446,6 +446,11 @@ autoSubscribe:
   # Maximum QoS of these subscriptions
   #qos: 1
 
+# The publisher and arrival time as user properties. Set the same on all nodes.
+provenance:
+  # Topic filters whose messages get the user properties carillon-user, carillon-client-id and carillon-time
+  #filters: devices/+/data
+
 # Delayed publish.
 delayed:
   # Store a message to $delayed/SECONDS/TOPIC and publish it to TOPIC later; otherwise that is an ordinary topic
@@ -493,6 +498,20 @@ streams:
   #telemetry:
     # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
     #filter: dev/+/data # example
+    # Retention time of a message
+    #maxAge: 7d
+    # Size of the stream, without replicas, above which its oldest messages are deleted
+    #maxBytes: 1GiB
+    # Keep only the last so many messages of each topic; 0 for no limit
+    #maxMessagesPerTopic: 0
+    # Logs over which the topics are spread; cannot be changed later
+    #partitions: 16
+
+# Message history for replay and queries, by name. Set the same on all nodes.
+streams:
+  #telemetry:
+    # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
+    #filter: dev/+/data
     # Retention time of a message
     #maxAge: 7d
     # Size of the stream, without replicas, above which its oldest messages are deleted

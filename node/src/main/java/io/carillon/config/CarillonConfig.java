@@ -33,6 +33,7 @@ import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.config.node.ProvenanceKeys;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.SysKeys;
@@ -132,6 +133,10 @@ public record CarillonConfig(
                                     "autoSubscribe",
                                     "Server-side subscriptions for every connecting client. Set the same on all nodes.",
                                     AutoSubscribeKeys.KEYS),
+                            Section.of(
+                                    "provenance",
+                                    "The publisher and arrival time as user properties. Set the same on all nodes.",
+                                    ProvenanceKeys.KEYS),
                             Section.of("delayed", "Delayed publish.", DelayedKeys.KEYS),
                             WorkQueueConfig.SECTION,
                             StreamConfig.SECTION,
@@ -227,6 +232,9 @@ public record CarillonConfig(
                 texts.put(key.path(), text(key));
             }
         }
+        texts.put(
+                ProvenanceKeys.FILTERS.path(),
+                new TreeSet<>(find(ProvenanceKeys.FILTERS).orElse(List.of())).toString());
         // One node at a time runs a bridge or a sink's queue for all, by its own configuration.
         texts.put("bridges", new TreeSet<>(bridges.keySet()).toString());
         bridges.forEach(

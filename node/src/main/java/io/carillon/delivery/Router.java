@@ -14,6 +14,7 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardFeatures;
@@ -45,6 +46,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final ShardDelivery shardDelivery;
     private final DelaySettings delays;
     private final boolean sparkplug;
+    private final Provenance provenance;
     private final BooleanSupplier level3;
     private final LongAdder certificates = new LongAdder();
 
@@ -66,6 +68,7 @@ public final class Router implements MessageRouter, ShardRouter {
             ShardFeatures features) {
         this.delays = features.delayed();
         this.sparkplug = features.sparkplug();
+        this.provenance = features.provenance();
         this.trie = trie;
         this.level3 = features.level3();
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
@@ -94,12 +97,13 @@ public final class Router implements MessageRouter, ShardRouter {
         if (delays.appliesTo(topic)) {
             return delay(publication, receipt);
         }
+        Publication stamped = provenance.stamp(publication);
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
         if (certificate != null) {
-            routeBirth(publication, certificate, selection, receipt);
+            routeBirth(stamped, certificate, selection, receipt);
             return null;
         }
-        return routePlain(publication, known, selection, receipt);
+        return routePlain(stamped, known, selection, receipt);
     }
 
     private void routeBirth(
@@ -122,11 +126,15 @@ public final class Router implements MessageRouter, ShardRouter {
      * It has QoS 1 so that it survives a failover, and no author, whose ACL would not allow its
      * topic.
      */
-    private static Publication certificateOf(Publication birth, Topic topic) {
+    private Publication certificateOf(Publication birth, Topic topic) {
         Message sent = birth.message();
         PublishSequence sequence = birth.sequence();
         return new Publication(
-                new Message(topic, sent.payload(), sent.properties(), sent.expiresAtMillis()),
+                provenance.stamp(
+                        new Message(
+                                topic, sent.payload(), sent.properties(), sent.expiresAtMillis()),
+                        birth.publisherId(),
+                        birth.principal()),
                 QoS.AT_LEAST_ONCE,
                 true,
                 birth.publisherId(),
@@ -249,15 +257,20 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
-        Topic topic = publication.message().topic();
-        if (delays.appliesTo(topic)) {
+        if (delays.appliesTo(publication.message().topic())) {
             publish(publication, receipt);
-            return;
+        } else {
+            retryStamped(provenance.stamp(publication), selection, receipt);
         }
+    }
+
+    private void retryStamped(Publication publication, SharedSelection selection, Receipt receipt) {
+        Topic topic = publication.message().topic();
         PublishReceipt whole = new PublishReceipt(receipt);
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
         if (certificate != null) {
-            retry(certificateOf(publication, certificate), SharedSelection.EMPTY, whole.share());
+            retryStamped(
+                    certificateOf(publication, certificate), SharedSelection.EMPTY, whole.share());
         }
         if (publication.retain()) {
             shardDelivery.retain(publication, whole);

@@ -383,7 +383,12 @@ record AdminApi(
         handlers.on(FinalizeUpgradeRequest.class, new UpgradeFinalizer(core.metadata())::run);
         var expiryMax = config.get(MqttKeys.SESSION_EXPIRY_MAX);
         new ImportAnswers(
-                        shards.imports(), receipts, connections.admission(), expiryMax, core.time())
+                        shards.imports(),
+                        receipts,
+                        connections.admission(),
+                        shards.features().provenance(),
+                        expiryMax,
+                        core.time())
                 .register(handlers);
 
         new Snapshots(core.store(), shards).register(handlers);

@@ -156,7 +156,7 @@ public final class Broker implements AutoCloseable {
         IoLoops ioLoops = core.ioLoops();
 
         // Connections, as listeners will make them.
-        SysPublisher sys = new SysPublisher();
+        SysPublisher sys = new SysPublisher(core.shards().features().provenance());
         Flapping flapping =
                 new Flapping(
                         core.bans(),

@@ -165,7 +165,7 @@ record Core(
                                         metadata.features(),
                                         deployment.reattachMillis(),
                                         connectorLimits.queues())
-                                .with(Features.shards(config, connectors)),
+                                .with(Features.shards(config, connectors, time)),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =

@@ -9,6 +9,7 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.DelayedKeys;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.ProvenanceKeys;
 import io.carillon.config.node.SysKeys;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.connector.Connectors;
@@ -20,9 +21,11 @@ import io.carillon.net.connection.ClientFeatures;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.WorkQueueSpec;
+import java.time.InstantSource;
 import java.util.List;
 
 /** Translates the configuration of opt-in messaging features for the parts that implement them. */
@@ -38,25 +41,28 @@ final class Features {
                 shards);
     }
 
-    static ShardFeatures shards(CarillonConfig config, Connectors connectors) {
+    static ShardFeatures shards(CarillonConfig config, Connectors connectors, InstantSource clock) {
         FeatureLevel level = connectors.store().features();
         boolean presence = config.get(SysKeys.PRESENCE);
         return new ShardFeatures(
-                new DelaySettings(
-                        config.get(DelayedKeys.ENABLED),
-                        () -> level.isAtLeast(FeatureLevel.V2),
-                        config.get(DelayedKeys.MAX_DELAY) / 1_000,
-                        config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES)),
-                () -> presence && level.isAtLeast(FeatureLevel.V2),
-                config.get(MqttKeys.SPARKPLUG_AWARE),
-                new SharedSettings(
-                        config.get(MqttKeys.SHARED_MAX_BACKLOG),
-                        config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
-                workQueues(connectors, config.get(ClusterKeys.SHARDS)),
-                () -> level.isAtLeast(FeatureLevel.V3),
-                config.get(MqttKeys.QUEUE_RESERVE_BYTES));
+                        new DelaySettings(
+                                config.get(DelayedKeys.ENABLED),
+                                () -> level.isAtLeast(FeatureLevel.V2),
+                                config.get(DelayedKeys.MAX_DELAY) / 1_000,
+                                config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
+                                config.get(DelayedKeys.MAX_BYTES_PER_USER),
+                                config.get(DelayedKeys.MAX_BYTES)),
+                        () -> presence && level.isAtLeast(FeatureLevel.V2),
+                        config.get(MqttKeys.SPARKPLUG_AWARE),
+                        new SharedSettings(
+                                config.get(MqttKeys.SHARED_MAX_BACKLOG),
+                                config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
+                        workQueues(connectors, config.get(ClusterKeys.SHARDS)),
+                        () -> level.isAtLeast(FeatureLevel.V3),
+                        config.get(MqttKeys.QUEUE_RESERVE_BYTES))
+                .withProvenance(
+                        new Provenance(
+                                config.find(ProvenanceKeys.FILTERS).orElse(List.of()), clock));
     }
 
     private static DeclaredQueues workQueues(Connectors connectors, int shards) {

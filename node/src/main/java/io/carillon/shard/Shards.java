@@ -179,8 +179,8 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     @Override
-    public boolean hasSinks() {
-        return settings.hasSinks();
+    public boolean recordsPublishers() {
+        return settings.recordsPublishers();
     }
 
     public ShardFeatures features() {

@@ -18,6 +18,11 @@ import io.carillon.topic.TopicSets;
 /** Explains what the opt-in features do with a topic. */
 record FeatureSteps(ShardFeatures features, Steps steps) {
     void add(Topic topic) {
+        if (features.provenance().appliesTo(features.delayed().finalTopic(topic))) {
+            steps.passes(
+                    Check.FEATURE,
+                    "the broker adds the publisher and the arrival time as user properties (provenance.filters)");
+        }
         if (DelayedTopic.hasPrefix(topic)) {
             delayed(topic);
         } else if (topic.name().startsWith(PresenceEvent.PREFIX)) {

@@ -13,6 +13,7 @@ import io.carillon.api.v1.ImportStateResponse;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.shard.Imports;
 import io.carillon.shard.api.ImportOutcome;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,12 +30,14 @@ public final class ImportAnswers {
             Imports imports,
             ImportReceipts receipts,
             Admission admission,
+            Provenance provenance,
             long sessionExpiryMillisMax,
             InstantSource clock) {
         this.imports = imports;
         this.receipts = receipts;
         this.decoder =
-                new ImportDecoder(admission, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
+                new ImportDecoder(
+                        admission, provenance, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
     }
 
     /** Hands an item to its shard. */

@@ -24,6 +24,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Principal;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionImport;
@@ -38,7 +39,8 @@ import java.util.List;
  * is an {@link IllegalArgumentException} or {@link InvalidTopic}; what a higher limit would let in
  * is {@link Refused}.
  */
-record ImportDecoder(Admission admission, long expirySecondsMax, InstantSource clock) {
+record ImportDecoder(
+        Admission admission, Provenance provenance, long expirySecondsMax, InstantSource clock) {
     private static final int PACKET_ID_MAX = 65_535;
     private static final int IN_FLIGHT_SPAN_MAX = 4_096;
     private static final int NAME_BYTES_MAX = 65_535;
@@ -188,7 +190,7 @@ record ImportDecoder(Admission admission, long expirySecondsMax, InstantSource c
                         qos(given.getQos()),
                         entry == PublishEntry.IMPORT_RETAINED);
         if (denial == null) {
-            return message;
+            return provenance.stamp(message, null, null);
         }
         require(denial.check() == PublishCheck.SIZE, denial.cause());
         throw new Refused(Code.RESOURCE_EXHAUSTED, denial.cause() + ": raise that limit");

@@ -35,6 +35,10 @@ public record Message(
         return new Message(topic, payload, properties, expiresAtMillis, moment);
     }
 
+    public Message with(MessageProperties others) {
+        return new Message(topic, payload, others, expiresAtMillis, arrival);
+    }
+
     public boolean expired(long nowMillis) {
         return nowMillis >= expiresAtMillis;
     }

@@ -3,6 +3,7 @@ package io.carillon.mqtt.packet;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
  * The properties of a message that travel unaltered from publisher to subscriber: payload format
@@ -81,6 +82,25 @@ public final class MessageProperties {
                         .putShort((short) text.length)
                         .put(text)
                         .array());
+    }
+
+    /** These properties, without the user properties whose names match. */
+    public MessageProperties without(Predicate<String> names) {
+        ByteBuffer kept = ByteBuffer.allocate(encoded.length);
+        for (int at = 0; at < encoded.length; ) {
+            int next = behindProperty(encoded, at);
+            if (encoded[at] != 0x26 || !names.test(nameAt(at + 1))) {
+                kept.put(encoded, at, next - at);
+            }
+            at = next;
+        }
+        return kept.hasRemaining() ? ofChecked(Arrays.copyOf(kept.array(), kept.position())) : this;
+    }
+
+    private String nameAt(int field) {
+        int start = field + Short.BYTES;
+        return new String(
+                encoded, start, behindField(encoded, field) - start, StandardCharsets.UTF_8);
     }
 
     public boolean isEmpty() {

@@ -57,7 +57,8 @@ public final class Topic {
                 name, utf8, !printableAscii && name.codePoints().anyMatch(Topic::isDisallowed));
     }
 
-    private static boolean isDisallowed(int codePoint) {
+    /** Whether a receiver may reject a string with that character. */
+    public static boolean isDisallowed(int codePoint) {
         return Character.isISOControl(codePoint)
                 || codePoint >= 0xFDD0 && codePoint <= 0xFDEF
                 || (codePoint & 0xFFFE) == 0xFFFE;

@@ -236,7 +236,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.attachment(),
                 null,
                 packet.retain()
-                                || broker.sessions().hasSinks()
+                                || broker.sessions().recordsPublishers()
                                 || admission.delays().appliesTo(packet.message().topic())
                         ? principal(packet)
                         : null);

@@ -21,12 +21,24 @@ import org.jspecify.annotations.Nullable;
 final class Codec {
     private static final int BUFFER_BYTES = 128;
 
+    /** The broker has applied its own limits, and may have added properties since. */
+    private static final DecoderLimits ADMITTED =
+            new DecoderLimits(
+                    65_536,
+                    DecoderLimits.STANDARD_BYTES_MAX,
+                    65_535,
+                    65_535,
+                    65_535,
+                    Integer.MAX_VALUE,
+                    65_535,
+                    false);
+
     private final PacketEncoder encoder;
     private final PacketDecoder decoder;
 
     Codec(InstantSource clock) {
         encoder = new PacketEncoder(MqttVersion.V5, clock, Side.CLIENT);
-        decoder = new PacketDecoder(DecoderLimits.DEFAULT, clock, Side.CLIENT);
+        decoder = new PacketDecoder(ADMITTED, clock, Side.CLIENT);
         decoder.accepted(MqttVersion.V5, 0);
     }
 

@@ -131,8 +131,8 @@ final class ServingGate implements SessionOwner {
     }
 
     @Override
-    public boolean hasSinks() {
-        return sessions.hasSinks();
+    public boolean recordsPublishers() {
+        return sessions.recordsPublishers();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.RetainedRow;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
@@ -27,7 +28,12 @@ import java.util.function.Consumer;
  */
 @AnyThread
 public final class SysPublisher implements RetainedSource {
+    private final Provenance provenance;
     private volatile List<RetainedRow> last = List.of();
+
+    public SysPublisher(Provenance provenance) {
+        this.provenance = provenance;
+    }
 
     /** Publishes now and at each interval; closing the result ends it. */
     public AutoCloseable start(
@@ -88,9 +94,9 @@ public final class SysPublisher implements RetainedSource {
         return wanted.length == levels.length;
     }
 
-    private static RetainedRow row(String topic, String payload) {
+    private RetainedRow row(String topic, String payload) {
         Message message = Message.of(Topic.of(topic), payload.getBytes(StandardCharsets.UTF_8));
-        return new RetainedRow(message, QoS.AT_MOST_ONCE);
+        return new RetainedRow(provenance.stamp(message, null, null), QoS.AT_MOST_ONCE);
     }
 
     private static long nowMillis() {

@@ -192,8 +192,8 @@ public final class ClusterSessions implements SessionOwner {
 
     @Override
     @AnyThread
-    public boolean hasSinks() {
-        return shards.hasSinks();
+    public boolean recordsPublishers() {
+        return shards.recordsPublishers();
     }
 
     @Override

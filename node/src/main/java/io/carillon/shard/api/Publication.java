@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param publisherId the client id of the publisher, or null for a message of the broker's own
  * @param attachment the number of its publisher's connection, or 0 if nobody need know
  * @param sequence the number that an exactly-once publisher gave it, or null
- * @param principal what its publisher has proven to be, for a retained message and for sinks; else
- *     null
+ * @param principal the publisher's identity; may be null unless {@link
+ *     ShardSettings#needsPrincipal}
  * @param source decides what a full receiver does with it
  */
 public record Publication(
@@ -75,6 +75,11 @@ public record Publication(
     public Publication with(@Nullable PublishSequence other) {
         return new Publication(
                 message, qos, retain, publisherId, attachment, other, principal, source);
+    }
+
+    public Publication withMessage(Message other) {
+        return new Publication(
+                other, qos, retain, publisherId, attachment, sequence, principal, source);
     }
 
     /** As it goes back to its shared group. */

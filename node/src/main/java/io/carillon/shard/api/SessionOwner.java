@@ -34,8 +34,8 @@ public interface SessionOwner {
         return false;
     }
 
-    /** True if sinks are configured: they are told each message's user. */
-    default boolean hasSinks() {
+    /** Whether a feature needs each message's user. */
+    default boolean recordsPublishers() {
         return false;
     }
 

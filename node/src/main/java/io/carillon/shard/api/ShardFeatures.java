@@ -18,7 +18,8 @@ public record ShardFeatures(
         DeclaredQueues workQueues,
         BooleanSupplier level3,
         long reserveBytes,
-        StreamCatalog streams) {
+        StreamCatalog streams,
+        Provenance provenance) {
     public static final ShardFeatures NONE =
             new ShardFeatures(
                     DelaySettings.OFF, () -> false, false, SharedSettings.OFF, DeclaredQueues.of());
@@ -44,7 +45,7 @@ public record ShardFeatures(
         this(delayed, presence, sparkplug, shared, workQueues, level3, 1L << 30);
     }
 
-    /** Without streams. */
+    /** Without streams or provenance. */
     public ShardFeatures(
             DelaySettings delayed,
             BooleanSupplier presence,
@@ -61,12 +62,34 @@ public record ShardFeatures(
                 workQueues,
                 level3,
                 reserveBytes,
-                StreamCatalog.of());
+                StreamCatalog.of(),
+                Provenance.OFF);
     }
 
     public ShardFeatures withStreams(StreamCatalog catalog) {
         return new ShardFeatures(
-                delayed, presence, sparkplug, shared, workQueues, level3, reserveBytes, catalog);
+                delayed,
+                presence,
+                sparkplug,
+                shared,
+                workQueues,
+                level3,
+                reserveBytes,
+                catalog,
+                provenance);
+    }
+
+    public ShardFeatures withProvenance(Provenance stamps) {
+        return new ShardFeatures(
+                delayed,
+                presence,
+                sparkplug,
+                shared,
+                workQueues,
+                level3,
+                reserveBytes,
+                streams,
+                stamps);
     }
 
     public boolean atLevel3() {

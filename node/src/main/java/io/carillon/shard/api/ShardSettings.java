@@ -109,9 +109,11 @@ public record ShardSettings(
         return ownQueues.contains(clientId);
     }
 
-    /** True if sinks are configured. */
-    public boolean hasSinks() {
-        return ownQueues.hasSinks();
+    /** Whether a feature needs each message's user. */
+    public boolean recordsPublishers() {
+        return ownQueues.hasSinks()
+                || features.provenance().isEnabled()
+                || !features.streams().isEmpty();
     }
 
     /** True if another node may lead a shard next, and connections outlive their leader. */
@@ -141,6 +143,6 @@ public record ShardSettings(
 
     /** Whether a message's publisher must be known beyond routing. */
     public boolean needsPrincipal(Topic topic, boolean retain) {
-        return retain || hasSinks() || features.delayed().appliesTo(topic);
+        return retain || recordsPublishers() || features.delayed().appliesTo(topic);
     }
 }

@@ -14,6 +14,7 @@ import io.carillon.retain.PrefixFilter;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
@@ -226,7 +227,12 @@ public final class RetainedStore {
                                 PAGE_ROWS,
                                 PAGE_BYTES,
                                 shard.clock().earliestMillis());
-        return new RetainedPage(page.rows(), query.next(page.last()));
+        Provenance provenance = shard.settings().features().provenance();
+        return new RetainedPage(
+                provenance.isEnabled()
+                        ? page.rows().stream().map(provenance::verify).toList()
+                        : page.rows(),
+                query.next(page.last()));
     }
 
     private static void done(@Nullable Receipt receipt, PublishOutcome outcome) {

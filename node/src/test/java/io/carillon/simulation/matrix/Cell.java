@@ -84,6 +84,14 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
         return condition == Condition.PUBLISHER_DENIED && entry.isSubjectToAcl();
     }
 
+    /** Only some cells, since provenance changes the size of messages and what nodes send. */
+    boolean hasProvenance() {
+        return condition == Condition.HEALTHY
+                || condition == Condition.DISK_FULL
+                || condition == Condition.FULL_AND_RESTART
+                || condition == Condition.FULL_AND_LEADER_CHANGE;
+    }
+
     boolean retains() {
         return receiver == Receiver.RETAINED_STORE && entry != Entry.SPARKPLUG;
     }

@@ -7,6 +7,7 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardFeatures;
@@ -16,6 +17,8 @@ import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.simulation.NodeSetup;
 import io.carillon.simulation.Testbed;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,17 +112,23 @@ final class CellSettings {
                         WorkQueueConfig.WhenFull.REJECT,
                         null);
         return new ShardFeatures(
-                new DelaySettings(true, () -> true, 60, 1_000, 1 << 20, 1 << 20),
-                presence,
-                cell.entry() == Entry.SPARKPLUG,
-                new SharedSettings(
-                        1_000,
-                        cell.entry() == Entry.HANDOVER_ON_TIMEOUT ? OFFLINE_TIMEOUT_MILLIS : 0),
-                cell.receiver() == Receiver.WORK_QUEUE
-                        ? DeclaredQueues.of(WorkQueueSpec.of(queue, CellSettings::shardOf))
-                        : DeclaredQueues.of(),
-                () -> true,
-                cell.condition() == Condition.RESERVE_FULL ? payloadBytes(cell) : 1 << 20);
+                        new DelaySettings(true, () -> true, 60, 1_000, 1 << 20, 1 << 20),
+                        presence,
+                        cell.entry() == Entry.SPARKPLUG,
+                        new SharedSettings(
+                                1_000,
+                                cell.entry() == Entry.HANDOVER_ON_TIMEOUT
+                                        ? OFFLINE_TIMEOUT_MILLIS
+                                        : 0),
+                        cell.receiver() == Receiver.WORK_QUEUE
+                                ? DeclaredQueues.of(WorkQueueSpec.of(queue, CellSettings::shardOf))
+                                : DeclaredQueues.of(),
+                        () -> true,
+                        cell.condition() == Condition.RESERVE_FULL ? payloadBytes(cell) : 1 << 20)
+                .withProvenance(
+                        new Provenance(
+                                cell.hasProvenance() ? List.of(cell.entry().filter()) : List.of(),
+                                InstantSource.fixed(Instant.EPOCH)));
     }
 
     /** A presence event has about 200 bytes. From 1 KiB on, a pending broadcast stays on disk. */

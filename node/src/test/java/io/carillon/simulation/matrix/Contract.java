@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.admission.PublishEntry;
+import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
 import io.carillon.session.QueueExit;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.QueueKind;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +132,9 @@ final class Contract {
         fixture.bystanders.forEach(each -> checkCopies(each.received));
         destination.received().forEach(this::checkCopies);
         messages.forEach(this::checkAnswer);
+        if (cell.hasProvenance()) {
+            destination.received().forEach(each -> each.messages.forEach(this::checkProvenance));
+        }
         if (!condition.blocksShard()) {
             assertNull(unrelatedDelivery());
         }
@@ -134,6 +142,20 @@ final class Contract {
         checkCounters();
         assertEquals(0, fixture.nodes.failures(), "failed tasks and diverged replicas");
         assertEquals(0, netCount(NetCount.FAILURES), "failed connections");
+    }
+
+    private void checkProvenance(Message message) {
+        String author =
+                property(message, Provenance.USER) + " " + property(message, Provenance.CLIENT_ID);
+        assertTrue(author.matches(entry.author()), message + " claims to be from " + author);
+        assertEquals("1970-01-01T00:00:00.000Z", property(message, Provenance.TIME));
+    }
+
+    private static String property(Message message, String name) {
+        return ForwardedProperties.of(message.properties()).users().pairs().stream()
+                .filter(pair -> pair.name().equals(name))
+                .map(UserProperties.Pair::value)
+                .collect(Collectors.joining(","));
     }
 
     /** Only a publisher's own retransmission at QoS 1 may add a copy. */

@@ -82,6 +82,16 @@ enum Entry {
                 || admitted == PublishEntry.HANDOVER;
     }
 
+    /** A pattern for the user and client ID of its messages, separated by a space. */
+    String author() {
+        return switch (admitted) {
+            case API_ADMIN, PRESENCE -> " ";
+            case API_TOKEN -> "publisher [$]token/ci";
+            case BRIDGE -> "[$]bridge/inbound [$]bridge/inbound";
+            default -> "publisher publisher-[a-z0-9]+";
+        };
+    }
+
     boolean hasPublisher() {
         return !movesStoredMessages() && this != WILL && this != DELAYED && this != PRESENCE;
     }

@@ -2,8 +2,10 @@ package io.carillon.simulation.matrix;
 
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.simulation.Serving;
 import io.carillon.simulation.Testbed;
@@ -82,7 +84,10 @@ final class Fixture {
     }
 
     Message message(String topic) {
-        return Message.of(Topic.of(topic), new byte[CellSettings.payloadBytes(cell)]);
+        Message message = Message.of(Topic.of(topic), new byte[CellSettings.payloadBytes(cell)]);
+        return cell.hasProvenance()
+                ? message.with(MessageProperties.NONE.plus(Provenance.USER, "forged"))
+                : message;
     }
 
     /** A new client ID of that user in that shard. */

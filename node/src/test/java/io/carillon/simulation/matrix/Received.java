@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** The copies of messages that one subscriber has received. */
 final class Received {
+    final List<Message> messages = new ArrayList<>();
+
     private final String name;
     private final Map<Integer, Map<Object, ByteBuffer>> copies = new HashMap<>();
     private final List<String> otherTopics = new ArrayList<>();
@@ -29,6 +31,7 @@ final class Received {
         if (text.startsWith(Fixture.UNRELATED) || text.startsWith(Fixture.PERMITTED)) {
             otherTopics.add(text);
         } else {
+            messages.add(message);
             copies.computeIfAbsent(text.charAt(text.length() - 1) - '0', _ -> new HashMap<>())
                     .put(position, ByteBuffer.wrap(message.payload()));
         }
