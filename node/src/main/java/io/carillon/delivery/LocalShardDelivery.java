@@ -10,6 +10,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -82,6 +83,7 @@ public final class LocalShardDelivery implements ShardDelivery {
             LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
+            List<StreamSpec> streams,
             @Nullable PublishReceipt receipt) {
         for (LoopTargets each : deliveryLoops) {
             if (each.deliveryLoop() >= firstShardLoop
@@ -94,6 +96,14 @@ public final class LocalShardDelivery implements ShardDelivery {
         }
         for (SharedSelection.One one : chosen) {
             deliver(publication, one, receipt);
+        }
+        for (int i = 0; i < streams.size(); i++) {
+            Purpose.Appending purpose =
+                    Purpose.Appending.of(streams.get(i), publication.message().topic());
+            shards.give(
+                    purpose.partition().shard(shards.count()),
+                    new ShardMessage(publication, purpose, null),
+                    share(receipt));
         }
     }
 

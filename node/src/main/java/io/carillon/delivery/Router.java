@@ -21,6 +21,8 @@ import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
@@ -46,6 +48,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final ShardDelivery shardDelivery;
     private final DelaySettings delays;
     private final boolean sparkplug;
+    private final StreamCatalog catalog;
     private final Provenance provenance;
     private final BooleanSupplier level3;
     private final LongAdder certificates = new LongAdder();
@@ -69,6 +72,7 @@ public final class Router implements MessageRouter, ShardRouter {
         this.delays = features.delayed();
         this.sparkplug = features.sparkplug();
         this.provenance = features.provenance();
+        this.catalog = features.streams();
         this.trie = trie;
         this.level3 = features.level3();
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
@@ -214,8 +218,9 @@ public final class Router implements MessageRouter, ShardRouter {
                 match.groups().length == 0 ? List.of() : pick(publication, match, selection);
         List<SharedSelection.One> chosen =
                 selection.isEmpty() ? List.of() : deliverToChosen(publication, selection);
-        if (further || !members.isEmpty() || !chosen.isEmpty()) {
-            deliver(publication, deliveryLoops, members, chosen, receipt);
+        List<StreamSpec> streams = catalog.matching(publication.message().topic());
+        if (further || !members.isEmpty() || !chosen.isEmpty() || !streams.isEmpty()) {
+            deliver(publication, deliveryLoops, members, chosen, streams, receipt);
             return null;
         }
         return match.isEmpty() && selection.isEmpty() ? NO_SUBSCRIBERS : STORED;
@@ -279,7 +284,13 @@ public final class Router implements MessageRouter, ShardRouter {
                 Arrays.stream(trie.match(topic).deliveryLoops())
                         .filter(each -> shardDelivery.isShard(each.deliveryLoop()))
                         .toArray(LoopTargets[]::new);
-        shardDelivery.deliver(publication, shards, List.of(), selection.inShards().each(), whole);
+        shardDelivery.deliver(
+                publication,
+                shards,
+                List.of(),
+                selection.inShards().each(),
+                catalog.matching(topic),
+                whole);
         whole.seal();
     }
 
@@ -307,7 +318,7 @@ public final class Router implements MessageRouter, ShardRouter {
         if (chosen.isEmpty()) {
             receipt.done(STORED);
         } else {
-            deliver(publication, NO_LOOPS, List.of(), chosen, receipt);
+            deliver(publication, NO_LOOPS, List.of(), chosen, List.of(), receipt);
         }
     }
 
@@ -329,7 +340,7 @@ public final class Router implements MessageRouter, ShardRouter {
         } else if (deliverAtEventLoop(publication, member)) {
             receipt.done(STORED);
         } else {
-            deliver(publication, NO_LOOPS, List.of(member), List.of(), receipt);
+            deliver(publication, NO_LOOPS, List.of(member), List.of(), List.of(), receipt);
         }
     }
 
@@ -386,9 +397,10 @@ public final class Router implements MessageRouter, ShardRouter {
             LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
+            List<StreamSpec> streams,
             @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        shardDelivery.deliver(publication, deliveryLoops, members, chosen, whole);
+        shardDelivery.deliver(publication, deliveryLoops, members, chosen, streams, whole);
         if (whole != null) {
             whole.seal();
         }

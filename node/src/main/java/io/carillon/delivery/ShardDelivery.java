@@ -7,6 +7,7 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -52,12 +53,14 @@ public interface ShardDelivery {
      * @param deliveryLoops the whole match; local event loops in it are skipped
      * @param members members of shared subscriptions that were picked for this attempt
      * @param chosen members whose destination is stored with the message
+     * @param streams those whose filter matches
      */
     void deliver(
             Publication publication,
             LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
+            List<StreamSpec> streams,
             @Nullable PublishReceipt receipt);
 
     /** The latest QoS 0 messages dropped because the shard had no leader, newest first. */

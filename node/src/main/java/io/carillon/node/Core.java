@@ -165,7 +165,9 @@ record Core(
                                         metadata.features(),
                                         deployment.reattachMillis(),
                                         connectorLimits.queues())
-                                .with(Features.shards(config, connectors, time)),
+                                .with(
+                                        Features.shards(config, connectors, time)
+                                                .withStreams(DeclaredStreams.of(connectors))),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =

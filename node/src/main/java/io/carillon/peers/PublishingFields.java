@@ -13,6 +13,7 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.stream.partition.PartitionId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class PublishingFields {
     private static final int MEMBER = 2;
     private static final int RETAINING = 3;
     private static final int DELAYING = 4;
+    private static final int APPENDING = 5;
     private static final int AGAIN = 8;
 
     private PublishingFields() {}
@@ -184,6 +186,8 @@ final class PublishingFields {
                     out.putByte(MEMBER | again).putText(filter).putNumber(start);
             case Purpose.Retaining _ -> out.putByte(RETAINING | again);
             case Purpose.Delaying _ -> out.putByte(DELAYING | again);
+            case Purpose.Appending(PartitionId partition) ->
+                    partition.putTo(out.putByte(APPENDING | again));
         }
         out.putNumber(part.shard() + 1).putNumber(part.number());
         if (part.number() != 0) {
@@ -199,11 +203,12 @@ final class PublishingFields {
                     case MEMBER -> new Purpose.Member(in.getText(), in.getNumber());
                     case RETAINING -> new Purpose.Retaining();
                     case DELAYING -> new Purpose.Delaying();
+                    case APPENDING -> new Purpose.Appending(PartitionId.from(in));
                     default -> throw new IllegalArgumentException("a purpose of " + flags);
                 };
         int shard = in.getInt(0, ShardId.NUMBER_MAX + 1) - 1;
         if (shard == Part.TRANSIENTS
-                && (purpose instanceof Purpose.Retaining || purpose instanceof Purpose.Delaying)) {
+                && !(purpose instanceof Purpose.Matching || purpose instanceof Purpose.Member)) {
             throw new IllegalArgumentException("only shards store");
         }
         long number = in.getNumber(0, Long.MAX_VALUE);

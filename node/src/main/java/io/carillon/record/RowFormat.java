@@ -8,13 +8,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The header of each row: with the version of its format. */
-final class RowFormat {
+public final class RowFormat {
     /** The one that this release writes; it reads all up to it. */
     private static final int VERSION = 1;
 
     private RowFormat() {}
 
-    static FieldWriter begin(int expectedBytes) {
+    public static FieldWriter begin(int expectedBytes) {
         return new FieldWriter(expectedBytes + 1).putByte(VERSION);
     }
 
@@ -43,7 +43,7 @@ final class RowFormat {
      *
      * @throws StorageException if it is of a newer release, or can't be what this one writes
      */
-    static <T> T read(byte[] row, Function<FieldReader, T> reading) {
+    public static <T> T read(byte[] row, Function<FieldReader, T> reading) {
         try {
             return reading.apply(open(row));
         } catch (IllegalArgumentException | InvalidTopic e) {

@@ -119,6 +119,10 @@ public sealed interface ShardRecord {
     /** Rows of evicted sessions or opt-in features, changed in this order. */
     record RowsChanged(List<RowChange> changes) implements ShardRecord {}
 
+    /** All rows from one key up to another are deleted. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record RangeDeleted(Space space, byte[] from, byte[] to) implements ShardRecord {}
+
     /** A null value deletes the row. */
     record RowChange(Space space, byte[] key, byte @Nullable [] value) {
         public RowChange deleted() {

@@ -32,7 +32,9 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.stream.ShardStreams;
 import io.carillon.shard.work.WorkQueues;
+import io.carillon.stream.client.StreamClient;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -72,11 +74,12 @@ final class Leadership {
     private final Presence presence;
     private final WorkQueues workQueues;
     private final DelayedMessages delayed;
+    private final ShardStreams streams;
 
     private @Nullable Iterator<Client> unloading;
 
     /** Serves nothing until {@link #loadSlice} has loaded all that is stored. */
-    Leadership(ShardContext context) {
+    Leadership(ShardContext context, StreamClient streamClient) {
         this.context = context;
         this.journal = context.journal();
         this.scheduler = new SendScheduler(context);
@@ -91,13 +94,20 @@ final class Leadership {
                         context, scheduler, sessions.evicted().loadedFanOut(), sessions.holding());
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
-        this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler);
+        this.streams = new ShardStreams(context, streamClient, deduplication, queueing);
+        this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler, streams);
         this.retaining = new RetainedStore(context, deduplication);
 
         this.delayed = new DelayedMessages(context, outbox, deduplication);
         this.intake =
                 new PublishIntake(
-                        context, deduplication, queueing, retaining, delayed, sessions.holding());
+                        context,
+                        deduplication,
+                        queueing,
+                        retaining,
+                        delayed,
+                        sessions.holding(),
+                        streams);
         this.workQueues = new WorkQueues(context, sessions, attachments::nextAttachment);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, loader, presence);
@@ -107,7 +117,10 @@ final class Leadership {
 
     /** Loads the next stored sessions; returns true if more are left. */
     boolean loadSlice() {
-        return presence.loadSlice() || context.loans().loadSlice() || loader.loadSlice();
+        return presence.loadSlice()
+                || context.loans().loadSlice()
+                || streams.loadSlice()
+                || loader.loadSlice();
     }
 
     /** All sessions are loaded: asks the nodes to announce their connections. */
@@ -126,6 +139,7 @@ final class Leadership {
     void begin() {
         if (journal.leads()) {
             recovery.begin();
+            streams.begin();
             context.schedule(TICK_MILLIS, this::tick);
             outbox.begin(this::fillOutbox);
         }
@@ -134,6 +148,7 @@ final class Leadership {
     /** Nothing more becomes durable: tells who waits, and lets the clients of sessions go. */
     void stop(String reason) {
         journal.stop();
+        streams.end();
         intake.release();
         reattachBarrier.end(ReasonCode.SERVER_UNAVAILABLE, reason);
         attachments.stop(reason);
@@ -159,6 +174,7 @@ final class Leadership {
     /** Another node leads from here on: whoever waits, or is connected, is sent there. */
     void end(String reason) {
         journal.lose();
+        streams.end();
         if (imports != null) {
             imports.ended();
         }
@@ -247,6 +263,7 @@ final class Leadership {
             fillOutbox();
             messageExpiry.tick();
         }
+        streams.tick();
     }
 
     private void fillOutbox() {
@@ -416,6 +433,10 @@ final class Leadership {
 
     PublishIntake intake() {
         return intake;
+    }
+
+    ShardStreams streams() {
+        return streams;
     }
 
     RetainedStore retained() {

@@ -29,7 +29,8 @@ final class LoadWarmUp {
     private boolean slice() {
         try {
             if (scratch == null) {
-                scratch = new Leadership(site.context(new Epoch(1, 1), site.loop()));
+                scratch =
+                        new Leadership(site.context(new Epoch(1, 1), site.loop()), site.streams());
             }
             return scratch.loadSlice() && ++slices < SLICES_MAX;
         } catch (RuntimeException e) { // a follower's state may be replaced meanwhile

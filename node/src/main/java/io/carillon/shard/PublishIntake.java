@@ -29,7 +29,9 @@ import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.stream.ShardStreams;
 import io.carillon.storage.StorageException;
+import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ final class PublishIntake {
     private final RetainedStore retained;
     private final DelayedMessages delayed;
     private final HoldingQueues holding;
+    private final ShardStreams streams;
     private final DeferredPublications deferred;
     private final SequenceCheck sequenceCheck = new SequenceCheck();
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
@@ -65,7 +68,8 @@ final class PublishIntake {
             QueueWriter queues,
             RetainedStore retained,
             DelayedMessages delayed,
-            HoldingQueues holding) {
+            HoldingQueues holding,
+            ShardStreams streams) {
         this.shard = shard;
         this.deduplication = deduplication;
         this.rejections = deduplication.rejections();
@@ -73,6 +77,7 @@ final class PublishIntake {
         this.retained = retained;
         this.delayed = delayed;
         this.holding = holding;
+        this.streams = streams;
         this.deferred = new DeferredPublications(shard, queues::hasRoom);
     }
 
@@ -105,7 +110,8 @@ final class PublishIntake {
         Publication publication = message.publication();
         Arrival arrival = new Arrival(publication, message.purpose(), targets(message), receipt);
         boolean matching = message.purpose() instanceof Purpose.Matching;
-        if (matching && stalePublishFilter.isStale(publication)) {
+        if ((matching || message.purpose() instanceof Purpose.Appending)
+                && stalePublishFilter.isStale(publication)) {
             arrival.respond(StalePublishFilter.SUPERSEDED);
         } else if (matching && arrival.targets.size() == 0) {
             arrival.respond(STORED);
@@ -132,7 +138,7 @@ final class PublishIntake {
                                 : shard.trie().pickAt(TopicFilter.of(group), shard.deliveryLoop());
                 yield member == null ? Targets.NONE : member.alone();
             }
-            case Purpose.Retaining _, Purpose.Delaying _ -> Targets.NONE;
+            case Purpose.Retaining _, Purpose.Delaying _, Purpose.Appending _ -> Targets.NONE;
         };
     }
 
@@ -219,6 +225,8 @@ final class PublishIntake {
         switch (arrival.purpose) {
             case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
             case Purpose.Retaining _ -> retained.retain(publication, receipt);
+            case Purpose.Appending(PartitionId partition) ->
+                    streams.append(partition, publication, receipt);
             case Purpose.Delaying _ -> {
                 if (queues.hasRoom()) {
                     queues.respond(receipt, delayed.add(publication));
@@ -284,6 +292,7 @@ final class PublishIntake {
             return switch (purpose) {
                 case Purpose.Matching _, Purpose.Delaying _ -> null;
                 case Purpose.Retaining _ -> DeduplicationTable.RETAINED;
+                case Purpose.Appending(PartitionId partition) -> streams.via(partition);
                 // Returned messages overtake those that wait for room.
                 case Purpose.Member(String group, long _) ->
                         publication.source() == Source.RETURNED ? "!returned/" + group : group;

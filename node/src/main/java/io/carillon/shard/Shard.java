@@ -125,7 +125,7 @@ final class Shard implements ShardMachine<ShardRecord> {
     private void load(Epoch epoch) {
         Leadership begins;
         try {
-            begins = new Leadership(site.context(epoch, inbox));
+            begins = new Leadership(site.context(epoch, inbox), site.streams());
         } catch (RuntimeException e) {
             loadFailed(e);
             return;

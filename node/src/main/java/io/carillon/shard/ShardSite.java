@@ -21,6 +21,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
+import io.carillon.stream.client.StreamClient;
 import io.carillon.topic.TopicTrie;
 import java.util.LinkedHashSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,7 @@ record ShardSite(
         PublishRights rights,
         Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
+        StreamClient streams,
         ShardSettings settings,
         ShardMetrics metrics) {
 
@@ -74,6 +76,7 @@ record ShardSite(
                 rights,
                 watcher,
                 retained,
+                streams,
                 settings,
                 unused);
     }

@@ -32,6 +32,10 @@ import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.retained.RetainedLocator;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.storage.StoreView;
+import io.carillon.stream.client.StreamClient;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest;
+import io.carillon.stream.partition.PartitionResponse;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
 import java.util.BitSet;
@@ -63,13 +67,14 @@ public final class Shards implements SessionOwner, RetainedSource {
     private final ShardMetrics metrics;
     private final ShardSettings settings;
     private final RetainedLocator locator;
+    private final StreamClient streams;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
 
     private Shards(
             ReplicatedLog<ShardRecord> log,
             int count,
-            int loops,
+            List<? extends Loop> loops,
             ShardSettings settings,
             ShardMetrics metrics) {
         this.settings = settings;
@@ -78,9 +83,11 @@ public final class Shards implements SessionOwner, RetainedSource {
         this.all =
                 IntStream.range(0, count)
                         .boxed()
-                        .sorted(Comparator.comparingInt(number -> number % loops))
+                        .sorted(Comparator.comparingInt(number -> number % loops.size()))
                         .toList();
         this.metrics = metrics;
+        this.streams =
+                new StreamClient(loops.getLast(), settings.features().streams(), this::serve);
         this.locator =
                 new RetainedLocator(
                         count,
@@ -117,7 +124,8 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, loops.size(), settings, metrics);
+        Shards shards = new Shards(log, count, loops, settings, metrics);
+        settings.features().streams().bind(shards.streams);
         SessionQuota sessionQuota =
                 new SessionQuota(settings.sessions(), metrics.sessionBytes, trie::routeBytes);
         RetainedSource everywhere =
@@ -141,6 +149,7 @@ public final class Shards implements SessionOwner, RetainedSource {
                                     rights,
                                     () -> shards.watcher,
                                     everywhere,
+                                    shards.streams,
                                     settings,
                                     metrics),
                             shards.stalledInboxes);
@@ -225,6 +234,17 @@ public final class Shards implements SessionOwner, RetainedSource {
     public <T extends @Nullable Object> CompletableFuture<T> adminCommit(
             int number, Function<LeaderAdmin, T> task) {
         return shards[number].call((leader, done) -> leader.supervision().commit(task, done));
+    }
+
+    public StreamClient streams() {
+        return streams;
+    }
+
+    /** Serves a request for a stream's partition. Fails with {@link NotLeader} on a follower. */
+    public CompletableFuture<PartitionResponse> serve(
+            PartitionId partition, PartitionRequest request) {
+        return shards[partition.shard(count())].call(
+                (leader, done) -> leader.streams().serve(partition, request, done));
     }
 
     /** Takes in the state of other brokers. */

@@ -3,7 +3,7 @@ package io.carillon.stream;
 /**
  * The size of one partition. The times are 0 while it is empty.
  *
- * @param appended all messages that it ever stored, which is also its next offset
+ * @param appended all messages that it ever stored
  */
 public record PartitionStats(
         StreamId stream,

@@ -47,6 +47,9 @@ import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
 import io.carillon.topic.LoopTargets;
@@ -731,6 +734,28 @@ class LeadershipChangeTest {
         log.win();
         run();
         assertEquals(bytes, metrics.sessionBytes.get());
+    }
+
+    @Test
+    void aRefusedRecordLeavesNoTraceInAStream() {
+        StreamId stream = new StreamId("s", 0, 1);
+        var purpose = new ShardMessage.Purpose.Appending(new PartitionId(stream, 0));
+        List<Boolean> stored = new ArrayList<>();
+        for (String payload : List.of("a", "b", "refused", "c")) {
+            log.refusal = payload.equals("refused") ? AppendRefused.Reason.BUSY : null;
+            Publication publication = TestNode.publication("t", payload, QoS.AT_LEAST_ONCE, false);
+            shards.give(
+                    0,
+                    new ShardMessage(publication, purpose, null),
+                    outcome -> stored.add(outcome.isSuccess()));
+            run();
+        }
+        var page = shards.streams().read(StreamRead.of(stream, TopicFilter.of("t")));
+        run();
+
+        assertEquals(List.of(true, true, false, true), stored);
+        assertEquals(List.of("a", "b", "c"), TestStream.payloads(page.resultNow().entries()));
+        assertEquals(3, shards.streams().ledHere().getFirst().messages());
     }
 
     @Test

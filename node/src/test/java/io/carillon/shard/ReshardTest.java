@@ -22,6 +22,7 @@ import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.memory.MemoryStore;
+import io.carillon.stream.StreamStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -29,6 +30,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -55,6 +57,33 @@ class ReshardTest {
     @AfterEach
     void nothingFailedOnALoop() {
         node.assertHealthy();
+    }
+
+    @Test
+    void streamsKeepTheirHistoryAndPositions() throws IOException {
+        TestStream stream = new TestStream(oldShards);
+        node = stream.node;
+        stream.limit(0, 1 << 20, 10);
+        IntStream.range(0, 50).forEach(i -> stream.publish("dev/" + i % 20, "" + i));
+        List<String> history = stream.read("#");
+        long[] before = stream.position(StreamStore.LATEST);
+        stream.publish("dev/1", "last");
+        List<byte[]> backup = snapshot();
+        stream.publish("dev/1", "not in the backup");
+        long[] after = stream.position(StreamStore.LATEST);
+
+        restore(backup);
+        stream.node = node;
+        stream.publish("dev/1", "new");
+
+        assertEquals(history, stream.read("#").subList(0, 50));
+        assertEquals(List.of("1", "21", "41", "last", "new"), stream.read("dev/1"));
+        assertEquals(
+                List.of("last", "new"),
+                TestStream.payloads(stream.entries(TestStream.query("#").at(before))));
+        assertEquals(
+                List.of("new"),
+                TestStream.payloads(stream.entries(TestStream.query("#").at(after))));
     }
 
     @Test

@@ -59,8 +59,11 @@ public final class PeerMessageType {
     /** A request: which of the shards led there may have retained topics with these prefixes? */
     public static final byte RETAINED_PROBE = 20;
 
+    /** A request to the leader of a stream's partition. From feature level 3 on. */
+    public static final byte STREAM = 21;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 21;
+    static final int COUNT = 22;
 
     private PeerMessageType() {}
 }

@@ -152,7 +152,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private void atLeastOnce(Publish packet, PublishRoute route) {
         quota.take();
         Match match = match(route);
-        if (sparse.publishes(match)) {
+        if (sparse.publishes(match, packet.message().topic())) {
             sparse.hold(() -> route(packet, route, match(route)));
         } else {
             route(packet, route, match);

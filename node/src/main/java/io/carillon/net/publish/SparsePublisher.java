@@ -1,6 +1,7 @@
 package io.carillon.net.publish;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.topic.LoopTargets;
@@ -33,10 +34,10 @@ final class SparsePublisher {
     }
 
     /** Notes a message; true if it leaves the event loops, and the client was idle before it. */
-    boolean publishes(Match match) {
+    boolean publishes(Match match, Topic topic) {
         if (idleSinceNanos == BUSY
                 || broker.limits().batchIntervalMillis() == 0
-                || !mayBeStored(match)) {
+                || !mayBeStored(match, topic)) {
             return false;
         }
         long idleNanos = nowNanos() - idleSinceNanos;
@@ -44,13 +45,14 @@ final class SparsePublisher {
         return idleNanos >= IDLE_NANOS_MIN;
     }
 
-    private boolean mayBeStored(Match match) {
+    private boolean mayBeStored(Match match, Topic topic) {
         for (LoopTargets each : match.deliveryLoops()) {
             if (each.deliveryLoop() >= broker.deliveryLoops().size()) {
                 return true;
             }
         }
-        return match.groups().length > 0;
+        return match.groups().length > 0
+                || !broker.features().shards().streams().matching(topic).isEmpty();
     }
 
     /** The route returns true if the message awaits its outcome. */

@@ -42,6 +42,7 @@ import io.carillon.node.cluster.messaging.BudgetProtocol;
 import io.carillon.node.cluster.messaging.ConsumerLagProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.FullDiskProtocol;
+import io.carillon.node.cluster.messaging.StreamProtocol;
 import io.carillon.peers.route.Routes;
 import java.util.List;
 import java.util.Set;
@@ -237,6 +238,7 @@ final class ClusterProtocols {
         BudgetProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         FullDiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         ConsumerLagProtocol.start(loop, sender, dispatcher, traffic.shards().consumerLag());
+        StreamProtocol.start(host, leaderships.leaderTable(), traffic.shards());
         dispatcher.open();
         MembersListener end =
                 new MembersListener() {

@@ -153,7 +153,13 @@ final class ReadinessMonitor {
         String obstacle =
                 majority ? drained : "no quorum: this node cannot reach a majority of the cluster";
         settled = serving.isSettled();
-        if (settled && wants != null && routes.firstUnknownShard() < 0 && wants.isCaughtUp()) {
+        // Held publications must not miss a stream that was created while this node was cut off.
+        boolean knowsStreams = !joined.isDone() || metadataReady.getAsBoolean();
+        if (settled
+                && knowsStreams
+                && wants != null
+                && routes.firstUnknownShard() < 0
+                && wants.isCaughtUp()) {
             lease.resume(resumed);
         }
         if (lease.isHeld()) {

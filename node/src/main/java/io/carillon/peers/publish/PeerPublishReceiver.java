@@ -158,7 +158,7 @@ public final class PeerPublishReceiver {
                 share.done(late ? StalePublishFilter.SUPERSEDED : STORED);
             }
             case Purpose.Member member -> members.deliver(publication, member, share);
-            case Purpose.Retaining _, Purpose.Delaying _ ->
+            case Purpose.Retaining _, Purpose.Delaying _, Purpose.Appending _ ->
                     throw new IllegalArgumentException("only shards store");
         }
     }

@@ -32,6 +32,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
@@ -223,6 +224,7 @@ public final class PublishDispatcher implements ShardDelivery {
                             && each.wants(topic)
                             && toShard(deliveryLoops.shardOf(at)).rejects(false);
         }
+        rejected |= anyRejects(shards.features().streams().matching(topic), topic, false);
         // These may need any shard.
         rejected |=
                 !budget.admits(0)
@@ -250,9 +252,10 @@ public final class PublishDispatcher implements ShardDelivery {
             LoopTargets[] match,
             List<Target> members,
             List<SharedSelection.One> chosen,
+            List<StreamSpec> streams,
             @Nullable PublishReceipt receipt) {
         Receipt whole = shareOf(receipt);
-        loop.execute(() -> dispatch(publication, match, members, chosen, whole));
+        loop.execute(() -> dispatch(publication, match, members, chosen, streams, whole));
     }
 
     private void dispatch(
@@ -260,10 +263,11 @@ public final class PublishDispatcher implements ShardDelivery {
             LoopTargets[] match,
             List<Target> members,
             List<SharedSelection.One> chosen,
+            List<StreamSpec> streams,
             @Nullable Receipt whole) {
         if (whole != null
                 && publication.sequence() == null
-                && (isOverBudget() || isRejectedWhole(publication, match, whole))) {
+                && (isOverBudget() || isRejectedWhole(publication, match, streams, whole))) {
             whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
             return;
         }
@@ -280,6 +284,11 @@ public final class PublishDispatcher implements ShardDelivery {
                         new PendingDelivery(publication, stream, MATCHING, shareOf(parts))
                                 .sharing(copies));
             }
+        }
+        for (int i = 0; i < streams.size(); i++) {
+            Purpose.Appending purpose =
+                    Purpose.Appending.of(streams.get(i), publication.message().topic());
+            submit(publication, toPartition(purpose), purpose, shareOf(parts));
         }
         for (Target member : members) {
             Purpose purpose = new Purpose.Member(filterOf(member));
@@ -310,7 +319,8 @@ public final class PublishDispatcher implements ShardDelivery {
      * A client's QoS 2 message goes to no shard if one rejects it, or each retry would be a
      * duplicate. Other messages still reach the available shards.
      */
-    private boolean isRejectedWhole(Publication publication, LoopTargets[] match, Receipt whole) {
+    private boolean isRejectedWhole(
+            Publication publication, LoopTargets[] match, List<StreamSpec> streams, Receipt whole) {
         if (publication.qos() != QoS.EXACTLY_ONCE || publication.attachment() == 0) {
             return false;
         }
@@ -320,7 +330,22 @@ public final class PublishDispatcher implements ShardDelivery {
                 return true;
             }
         }
-        return publication.retain() && retainingStream(publication).rejects(whole.failsFast());
+        return anyRejects(streams, publication.message().topic(), whole.failsFast())
+                || (publication.retain()
+                        && retainingStream(publication).rejects(whole.failsFast()));
+    }
+
+    private boolean anyRejects(List<StreamSpec> streams, Topic topic, boolean failsFast) {
+        return !streams.isEmpty()
+                && streams.stream()
+                        .anyMatch(
+                                each ->
+                                        toPartition(Purpose.Appending.of(each, topic))
+                                                .rejects(failsFast));
+    }
+
+    private DeliveryStream toPartition(Purpose.Appending purpose) {
+        return toShard(purpose.partition().shard(shards.count()));
     }
 
     private DeliveryStream retainingStream(Publication publication) {

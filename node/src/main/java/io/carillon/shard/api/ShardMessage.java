@@ -1,5 +1,8 @@
 package io.carillon.shard.api;
 
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.partition.PartitionId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,14 @@ public record ShardMessage(Publication publication, Purpose purpose, @Nullable O
 
         /** It is stored until its delay has passed. Needs feature level 2. */
         record Delaying() implements Purpose {}
+
+        /** It is appended to a stream. Needs feature level 3. */
+        record Appending(PartitionId partition) implements Purpose {
+            public static Appending of(StreamSpec stream, Topic topic) {
+                return new Appending(
+                        new PartitionId(stream.id(), stream.id().partitionOf(topic.name())));
+            }
+        }
     }
 
     /**

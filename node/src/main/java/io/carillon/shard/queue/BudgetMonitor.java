@@ -35,6 +35,7 @@ public final class BudgetMonitor {
     private final EvictedSessions evicted;
     private final DiskBudget budget;
     private final CutBack cutBack;
+    private final History history;
     private boolean scheduled;
     private int nextRead;
     private long sampledMillis;
@@ -42,7 +43,17 @@ public final class BudgetMonitor {
     private long peakBytes;
     private long previousPeakBytes;
 
-    public BudgetMonitor(ShardContext shard, EvictedSessions evicted, SendScheduler scheduler) {
+    /** The streams of a shard. They rank with protected queues, but yield their oldest messages. */
+    public interface History {
+        long bytes();
+
+        /** Sets how much to drop in the next second. */
+        void cutBack(long bytes);
+    }
+
+    public BudgetMonitor(
+            ShardContext shard, EvictedSessions evicted, SendScheduler scheduler, History history) {
+        this.history = history;
         this.shard = shard;
         this.evicted = evicted;
         this.budget = shard.diskSpace().budget();
@@ -52,7 +63,7 @@ public final class BudgetMonitor {
     /** Called about once a second. Rounds are more frequent while there are loans. */
     public void tick() {
         int loans = shard.loans().all().size();
-        if (!scheduled && (loans > 0 || peakBytes + previousPeakBytes > 0)) {
+        if (!scheduled && (loans > 0 || peakBytes + previousPeakBytes > 0 || history.bytes() > 0)) {
             scheduled = true;
             sampledMillis = shard.now();
             shard.schedule(INTERVAL_MILLIS + loans / LOANS_PER_EXTRA_MILLI, this::round);
@@ -73,8 +84,19 @@ public final class BudgetMonitor {
                             .sorted(Comparator.comparingLong(Loan::rank))
                             .toList();
             List<Debt> debts = debts(line);
-            long peak = peak(debts.stream().mapToLong(Debt::bytes).sum());
-            apply(line, debts, budget.update(new ShardUsage(shard.number(), peak, debts)));
+            List<Debt> all = new ArrayList<>(debts);
+            long historyBytes = history.bytes();
+            if (historyBytes > 0) {
+                all.add(new Debt(Debt.PROTECTED, historyBytes, 0));
+            }
+            long peak = peak(all.stream().mapToLong(Debt::bytes).sum());
+            List<Outlook> outlooks = budget.update(new ShardUsage(shard.number(), peak, all));
+            apply(line, debts, outlooks);
+            if (historyBytes > 0) {
+                // Every shard sees the whole excess, and the others' cuts only later.
+                double share = 0.5 * historyBytes / Math.max(historyBytes, budget.borrowedBytes());
+                history.cutBack((long) Math.ceil(share * outlooks.getLast().excessBytes()));
+            }
             if (peak == 0) {
                 forget();
             }

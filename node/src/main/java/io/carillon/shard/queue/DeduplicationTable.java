@@ -30,6 +30,9 @@ public final class DeduplicationTable {
     /** Not a filter: the message becomes its topic's retained one. */
     public static final String RETAINED = "$retained";
 
+    /** The start of the name under which a stream's partition records its messages. */
+    public static final String STREAM = "$stream/";
+
     public static final long SESSION_KEPT_MILLIS = Duration.ofDays(7).toMillis();
     public static final long WILL_KEPT_MILLIS = Duration.ofHours(1).toMillis();
 
@@ -108,7 +111,7 @@ public final class DeduplicationTable {
         if (shard.settings().isClustered()) {
             PublishSource source = new PublishSource(sequence.session(), via);
             TakenNumbers before = taken(source);
-            boolean isShared = via != null && !via.equals(RETAINED);
+            boolean isShared = via != null && !via.equals(RETAINED) && !via.startsWith(STREAM);
             taken = isShared ? before.with(number) : before.upTo(number);
             learn(source, taken);
         }

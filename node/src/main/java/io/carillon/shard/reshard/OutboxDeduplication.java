@@ -90,6 +90,7 @@ final class OutboxDeduplication {
         boolean isRejection =
                 via != null
                         && !via.equals(DeduplicationTable.RETAINED)
+                        && !via.startsWith(DeduplicationTable.STREAM)
                         && !via.startsWith("$share/");
         // A row of rejections lists them as its missing numbers.
         if (row.taken().has(old.number()) == isRejection) {

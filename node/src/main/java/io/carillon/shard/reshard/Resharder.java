@@ -21,6 +21,7 @@ import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
+import io.carillon.shard.stream.StreamCopier;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -157,6 +158,7 @@ public final class Resharder {
             case DELAYED -> features.copyDelayed(key, value);
             case OUTBOX -> features.copyOutbox(key, value);
             case PRESENCE -> features.copyPresence(value);
+            case STREAM -> StreamCopier.copy(key, value, retained.length, target.batch());
             case METADATA -> metadata.add(key, value, target.batch());
             case UNKNOWN ->
                     throw new StorageException(

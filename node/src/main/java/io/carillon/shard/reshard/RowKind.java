@@ -5,6 +5,7 @@ import io.carillon.metadata.store.MetadataResharder;
 import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.StreamKeys;
 import io.carillon.storage.Space;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ enum RowKind {
     LOAN,
     GAP,
     JOB_FAILURES,
+    STREAM,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -60,6 +62,9 @@ enum RowKind {
     private static RowKind ofCounters(int shard, byte[] key) {
         if (MetadataLayout.owns(key)) {
             return METADATA.onlyIf(MetadataResharder.knows(key));
+        }
+        if (StreamKeys.kindOf(key) != 0) {
+            return STREAM;
         }
         if (FeatureKeys.kindOf(key) != 0) {
             return ofFeature(key);

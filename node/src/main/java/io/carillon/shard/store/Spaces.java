@@ -48,13 +48,14 @@ public final class Spaces {
     private Spaces() {}
 
     /**
-     * Whether nobody has left anything to keep: no session, no will and no retained or delayed
-     * message.
+     * Whether nobody has left anything to keep: no session, no stream, no will and no retained or
+     * delayed message.
      */
     public static boolean isEmpty(StoreView store) {
         return !hasRows(store, SESSIONS)
                 && !EvictedKeys.anySession(store)
                 && !FeatureKeys.anyDelayed(store)
+                && !StreamKeys.any(store)
                 && !hasRows(store, RetainedMessages.SPACE);
     }
 

@@ -70,6 +70,8 @@ public final class StateWriter {
                     changed.rows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
 
             case ShardRecord.RowsChanged rows -> rows.changes().forEach(row -> row.apply(batch));
+            case ShardRecord.RangeDeleted range ->
+                    batch.deleteRange(range.space(), range.from(), range.to());
             case Combined combined -> combined.records().forEach(each -> apply(each, batch));
         }
     }

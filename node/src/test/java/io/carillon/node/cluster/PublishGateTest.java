@@ -25,6 +25,7 @@ import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -88,6 +89,7 @@ class PublishGateTest {
                 LoopTargets[] deliveryLoops,
                 List<Target> members,
                 List<SharedSelection.One> chosen,
+                List<StreamSpec> streams,
                 @Nullable PublishReceipt receipt) {
             throw new AssertionError("there is nobody else");
         }

@@ -507,6 +507,7 @@ final class PublishDispatcherTest {
                 new LoopTargets[0],
                 List.of(),
                 List.of(new SharedSelection.One(selected, null)),
+                List.of(),
                 receipt);
         receipt.seal();
         loop.runUntilIdle();
@@ -569,7 +570,7 @@ final class PublishDispatcherTest {
             dispatcher.retain(publication, receipt);
         } else {
             LoopTargets[] match = trie.match(Topic.of("t")).deliveryLoops();
-            dispatcher.deliver(publication, match, List.of(), List.of(), receipt);
+            dispatcher.deliver(publication, match, List.of(), List.of(), List.of(), receipt);
         }
         if (receipt != null) {
             receipt.seal();

@@ -1,0 +1,63 @@
+package io.carillon.node;
+
+import io.carillon.config.node.StreamConfig;
+import io.carillon.connector.Connectors;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamDeletions;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps a node's {@link StreamCatalog} in step with definitions, deletions and the feature level.
+ */
+final class DeclaredStreams {
+
+    private final Definitions<StreamConfig> definitions;
+    private final MetadataStore store;
+    private final StreamCatalog catalog;
+
+    private DeclaredStreams(Connectors connectors) {
+        this.definitions = connectors.streams();
+        this.store = connectors.store();
+        this.catalog = new StreamCatalog(store::isCurrent);
+    }
+
+    static StreamCatalog of(Connectors connectors) {
+        DeclaredStreams declared = new DeclaredStreams(connectors);
+        declared.definitions.listen(declared::update);
+        declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
+        var _ = declared.store.features().reached(FeatureLevel.V3).thenRun(declared::update);
+        return declared.catalog;
+    }
+
+    private synchronized void update() {
+        if (!store.features().isAtLeast(FeatureLevel.V3)) {
+            return;
+        }
+        Map<String, Long> generations = StreamDeletions.generations(store);
+        List<StreamSpec> specs = new ArrayList<>();
+        for (Definition<StreamConfig> each : definitions.all().values()) {
+            long generation = generations.getOrDefault(each.name(), 0L);
+            // A deleted definition is still listed if the other table's watcher runs first.
+            if (each.isReadOnly()
+                    || store.local(definitions.kind().table()).containsKey(each.name())) {
+                StreamConfig config = each.config();
+                specs.add(
+                        new StreamSpec(
+                                new StreamId(each.name(), generation, config.partitions()),
+                                config.filter(),
+                                config.ageMillisMax(),
+                                config.bytesMax(),
+                                config.perTopicMax()));
+            }
+        }
+        catalog.replace(specs, generations);
+    }
+}

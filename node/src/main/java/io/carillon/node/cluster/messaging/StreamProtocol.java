@@ -1,0 +1,100 @@
+package io.carillon.node.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.Shards;
+import io.carillon.stream.StreamUnavailable;
+import io.carillon.stream.partition.PartitionCodec;
+import io.carillon.stream.partition.PartitionCodec.Call;
+import io.carillon.stream.partition.PartitionResponse;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Carries requests for stream partitions to the leaders of their shards. On the cluster loop. */
+public final class StreamProtocol {
+
+    /** Longer than a leader holds a poll. */
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    /** Further requests fail, so that readers leave the links' calls to others. */
+    private static final int IN_FLIGHT_MAX = 4_096;
+
+    private final PeerSender sender;
+    private final ShardLeaders leaders;
+    private final Shards shards;
+
+    /** Requests to other nodes, with their shards. */
+    private final Map<CompletableFuture<PartitionResponse>, Integer> inFlight =
+            new LinkedHashMap<>();
+
+    private StreamProtocol(PeerSender sender, ShardLeaders leaders, Shards shards) {
+        this.sender = sender;
+        this.leaders = leaders;
+        this.shards = shards;
+    }
+
+    public static void start(CoreHost host, ShardLeaders leaders, Shards shards) {
+        StreamProtocol protocol = new StreamProtocol(host.ends().sender(), leaders, shards);
+        host.ends()
+                .dispatcher()
+                .onQuestion(PeerMessageType.STREAM, (_, asked) -> protocol.respond(asked));
+        leaders.listen((shard, _) -> protocol.leaderChanged(shard));
+        shards.streams()
+                .connect(
+                        (partition, request) ->
+                                CompletableFuture.completedFuture(new Call(partition, request))
+                                        .thenComposeAsync(protocol::send, host.loop()));
+    }
+
+    private CompletableFuture<PartitionResponse> send(Call call) {
+        int shard = call.partition().shard(shards.count());
+        NodeId leader = leaders.leader(shard);
+        if (leader == null || leader.equals(sender.self())) {
+            return shards.serve(call.partition(), call.request());
+        }
+        if (inFlight.size() >= IN_FLIGHT_MAX) {
+            return CompletableFuture.failedFuture(
+                    new StreamUnavailable("too many requests are in flight"));
+        }
+        CompletableFuture<PartitionResponse> response =
+                sender.askInOrder(
+                                leader,
+                                PeerMessageType.STREAM,
+                                PartitionCodec.encode(call),
+                                TIMEOUT_MILLIS)
+                        .thenApply(bytes -> PartitionCodec.decodeResponse(call, bytes));
+        inFlight.put(response, shard);
+        return response.whenComplete((_, _) -> inFlight.remove(response));
+    }
+
+    /** A leader that failed silently would hold its requests until they time out. */
+    private void leaderChanged(int shard) {
+        new LinkedHashMap<>(inFlight)
+                .forEach(
+                        (response, target) -> {
+                            if (target == shard) {
+                                response.completeExceptionally(
+                                        new StreamUnavailable("its leader changed"));
+                            }
+                        });
+    }
+
+    private void respond(Message.Asked asked) {
+        Call call = PartitionCodec.decodeCall(PeerMessageDispatcher.copy(asked.body()));
+        var _ =
+                shards.serve(call.partition(), call.request())
+                        .whenComplete(
+                                (response, failure) -> {
+                                    if (response == null) {
+                                        asked.refuse(String.valueOf(failure));
+                                    } else {
+                                        asked.answer(PartitionCodec.encode(response));
+                                    }
+                                });
+    }
+}

@@ -1,0 +1,214 @@
+package io.carillon.shard.stream;
+
+import io.carillon.record.ShardRecord;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamStore;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest;
+import io.carillon.stream.partition.PartitionRequest.Erase;
+import io.carillon.stream.partition.PartitionRequest.Measure;
+import io.carillon.stream.partition.PartitionRequest.Poll;
+import io.carillon.stream.partition.PartitionRequest.Read;
+import io.carillon.stream.partition.PartitionRequest.Seek;
+import io.carillon.stream.partition.PartitionRequest.Trim;
+import io.carillon.stream.partition.PartitionResponse;
+import io.carillon.stream.partition.PartitionResponse.Changes;
+import io.carillon.stream.partition.PartitionResponse.Erased;
+import io.carillon.stream.partition.PartitionResponse.Offset;
+import io.carillon.stream.partition.PartitionResponse.Slice;
+import io.carillon.stream.partition.PartitionResponse.Usage;
+import io.carillon.timing.ThrottledLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves requests for a shard's partitions. A response leaves once all that it saw is committed.
+ */
+final class PartitionServer {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    private static final int POLL_TICKS = 2;
+    private static final int ERASED_MESSAGES = 2_048;
+    private static final int ERASED_BYTES = 2 << 20;
+
+    /** After so many steps a read goes ahead, and may see more than the limit per topic. */
+    private static final int COMPACTIONS_MAX = 64;
+
+    private final ShardContext shard;
+    private final StreamCatalog catalog;
+    private final Partitions partitions;
+    private final ThrottledLog errors = new ThrottledLog();
+
+    /** About one per node and partition. */
+    private final Map<PartitionId, List<Call>> polls = new HashMap<>();
+
+    private int ticks;
+
+    private record Call(
+            PartitionId id,
+            PartitionRequest request,
+            CompletableFuture<PartitionResponse> result) {}
+
+    PartitionServer(ShardContext shard, StreamCatalog catalog, Partitions partitions) {
+        this.shard = shard;
+        this.catalog = catalog;
+        this.partitions = partitions;
+    }
+
+    void serve(
+            PartitionId id, PartitionRequest request, CompletableFuture<PartitionResponse> result) {
+        Call call = new Call(id, request, result);
+        long end = partition(id).state.end;
+        if (request instanceof Poll(long from) && from >= end) {
+            polls.computeIfAbsent(id, _ -> new ArrayList<>()).add(call);
+        } else {
+            run(call, needsCompaction(request) ? end : 0, COMPACTIONS_MAX);
+        }
+    }
+
+    /** A new reader must not see displaced messages, nor may they count towards the size. */
+    private static boolean needsCompaction(PartitionRequest request) {
+        return switch (request) {
+            case Read read -> read.from() < 0;
+            case Seek(long millis) -> millis != StreamStore.LATEST;
+            case Measure(long oldestBytes) -> oldestBytes > 0;
+            case Erase erase -> erase.from() == 0;
+            case Poll _, Trim _ -> false;
+        };
+    }
+
+    void answerPolls(PartitionId id) {
+        List<Call> waiting = polls.isEmpty() ? null : polls.remove(id);
+        if (waiting != null) {
+            shard.loop().offer(() -> waiting.forEach(call -> run(call, 0, 0)));
+        }
+    }
+
+    void answerPolls() {
+        List.copyOf(polls.keySet()).forEach(this::answerPolls);
+    }
+
+    void tick() {
+        if (++ticks % POLL_TICKS == 0) {
+            answerPolls();
+        }
+    }
+
+    private Partition partition(PartitionId id) {
+        return catalog.isDeleted(id.stream()) ? partitions.empty(id) : partitions.get(id);
+    }
+
+    private void run(Call call, long compactTo, int stepsLeft) {
+        Journal journal = shard.journal();
+        Runnable failed =
+                () -> call.result().completeExceptionally(new ShardStopped(journal.refusal()));
+        if (!journal.leads()) {
+            failed.run();
+            return;
+        }
+        try {
+            Partition partition = partition(call.id());
+            StreamSpec spec = catalog.isComplete() ? catalog.find(call.id().stream()) : null;
+            if (spec != null
+                    && stepsLeft > 0
+                    && journal.takesMore()
+                    && new Retention(shard, partition).compact(spec.perTopicMax(), compactTo)) {
+                shard.loop().executeYielding(() -> run(call, compactTo, stepsLeft - 1));
+                return;
+            }
+            journal.flush();
+            PartitionResponse response = respond(partition, spec, call.request());
+            journal.whenDurable(() -> call.result().complete(response), failed);
+        } catch (RuntimeException e) {
+            if (!(e instanceof ShardStopped) && errors.isDue()) {
+                LOG.error(
+                        "cannot read {}; its readers keep retrying; check the disk", call.id(), e);
+            }
+            call.result().completeExceptionally(e);
+        }
+    }
+
+    private PartitionResponse respond(
+            Partition partition, @Nullable StreamSpec spec, PartitionRequest request) {
+        long now = shard.clock().timersPaused() ? 0 : shard.clock().earliestMillis();
+        long retainedSince =
+                spec == null || spec.ageMillisMax() == 0 ? 0 : now - spec.ageMillisMax() + 1;
+        Retention retention = new Retention(shard, partition);
+        return switch (request) {
+            case Read read ->
+                    new SliceReader(partition, read, retainedSince, now).read(partition.state.end);
+            case Seek(long millis) ->
+                    new Offset(partition.offsetAt(Math.max(millis, retainedSince)));
+            case Poll(long from) -> changes(partition, from);
+            case Erase erase -> erase(partition, erase);
+            case Measure(long bytes) ->
+                    new Usage(
+                            partition.state.bytes, bytes > 0 ? retention.oldest(bytes) : List.of());
+            case Trim(long to) -> {
+                shard.journal().requireRoom();
+                retention.trim(entry -> entry.offset() < to);
+                yield new Offset(partition.state.head);
+            }
+        };
+    }
+
+    private static Changes changes(Partition partition, long from) {
+        long end = partition.state.end;
+        Set<String> topics = new LinkedHashSet<>();
+        WorkLimit work = WorkLimit.ofTask();
+        boolean complete =
+                from >= partition.state.trimmedTo
+                        && partition.log.scan(
+                                from,
+                                end,
+                                false,
+                                entry -> {
+                                    topics.add(entry.topic());
+                                    return work.spend(entry);
+                                });
+        return new Changes(Math.max(0, from), end, complete ? topics : Set.of(), complete);
+    }
+
+    private Erased erase(Partition partition, Erase erase) {
+        long to = Math.min(erase.to(), partition.state.end);
+        Read read =
+                new Read(
+                        erase.filter(),
+                        erase.from(),
+                        0,
+                        Long.MAX_VALUE,
+                        false,
+                        ERASED_MESSAGES,
+                        ERASED_BYTES,
+                        true);
+        Slice slice = new SliceReader(partition, read, 0, 0).read(to);
+        NavigableSet<Long> offsets =
+                new TreeSet<>(slice.entries().stream().map(StreamEntry::offset).toList());
+        if (!erase.dryRun()) {
+            shard.journal().requireRoom();
+            // A deposed leader, which may lack matches, cannot commit this.
+            shard.journal().append(new ShardRecord.Combined(List.of()));
+            long next = partition.remove(offsets, false);
+            if (offsets.ceiling(next) != null) {
+                return new Erased(offsets.headSet(next).size(), next, to);
+            }
+        }
+        return new Erased(offsets.size(), slice.next(), to);
+    }
+}

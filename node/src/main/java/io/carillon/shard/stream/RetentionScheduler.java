@@ -1,0 +1,166 @@
+package io.carillon.shard.stream;
+
+import io.carillon.shard.state.ShardContext;
+import io.carillon.storage.StorageException;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.client.StreamClient;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.timing.ThrottledLog;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides when a shard's partitions are trimmed, compacted, checkpointed and deleted. */
+final class RetentionScheduler {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    private static final int PERIOD_TICKS = 30;
+
+    /** A stream's size is checked whenever it may have grown by one part in so many. */
+    private static final int SLACK_DIVISOR = 16;
+
+    private static final long CHECK_BYTES_MIN = 16 << 10;
+    private static final long CHECK_BYTES_MAX = 1 << 20;
+    private static final int UNCOMPACTED_MAX = 16_384;
+
+    private final ShardContext shard;
+    private final StreamCatalog catalog;
+    private final StreamClient client;
+    private final Partitions partitions;
+    private final Map<PartitionId, Progress> progress = new HashMap<>();
+    private final ThrottledLog errors = new ThrottledLog();
+    private final ThrottledLog cuts = new ThrottledLog();
+    private long overBudgetBytes;
+    private int ticks;
+
+    private static final class Progress {
+        @Nullable StreamSpec spec;
+        long uncheckedBytes;
+        long endAtTick;
+
+        /** One tick behind the end, so that live readers get messages before they are displaced. */
+        long compactTo;
+
+        long cutBytes;
+        boolean running;
+    }
+
+    RetentionScheduler(
+            ShardContext shard, StreamCatalog catalog, StreamClient client, Partitions partitions) {
+        this.shard = shard;
+        this.catalog = catalog;
+        this.client = client;
+        this.partitions = partitions;
+    }
+
+    void setOverBudget(long bytes) {
+        overBudgetBytes = bytes;
+    }
+
+    /** Null if it is unknown or may be outdated: nothing is removed then. */
+    private @Nullable StreamSpec spec(PartitionId id) {
+        return catalog.isComplete() ? catalog.find(id.stream()) : null;
+    }
+
+    /** Runs before an append, so that publishers cannot outrun retention. */
+    void makeRoom(Partition partition, int bytes) {
+        Checkpoint state = partition.state;
+        StreamSpec spec = catalog.find(state.id.stream());
+        if (spec == null) {
+            return;
+        }
+        long slack = spec.bytesMax() / SLACK_DIVISOR;
+        Progress own = progress.computeIfAbsent(state.id, _ -> new Progress());
+        own.uncheckedBytes += bytes;
+        if (own.uncheckedBytes
+                > Math.clamp(slack / spec.id().partitions(), CHECK_BYTES_MIN, CHECK_BYTES_MAX)) {
+            own.uncheckedBytes = 0;
+            client.checkSize(spec.id(), true);
+        }
+        boolean over = state.bytes - spec.bytesMax() > Math.max(slack, CHECK_BYTES_MIN);
+        boolean behind = spec.perTopicMax() > 0 && state.end - state.compactedTo > UNCOMPACTED_MAX;
+        // After a limit was lowered, the backlog must not slow down every append.
+        if ((over || behind)
+                && (own.uncheckedBytes == 0 || state.end % 256 == 0)
+                && catalog.isComplete()) {
+            Retention retention = new Retention(shard, partition);
+            retention.compact(spec.perTopicMax(), state.end);
+            if (over && (spec.perTopicMax() == 0 || state.compactedTo == state.end)) {
+                retention.trimBytes(state.bytes - spec.bytesMax());
+            }
+        }
+    }
+
+    void tick() {
+        boolean periodic = ++ticks % PERIOD_TICKS == 0;
+        long total = partitions.all().stream().mapToLong(each -> each.state.bytes).sum();
+        double cut = (double) overBudgetBytes / Math.max(1, total);
+        overBudgetBytes = 0;
+        for (Partition partition : partitions.all()) {
+            PartitionId id = partition.state.id;
+            if (catalog.isDeleted(id.stream())) {
+                partitions.delete(partition);
+                progress.remove(id);
+                continue;
+            }
+            Progress own = progress.computeIfAbsent(id, _ -> new Progress());
+            StreamSpec spec = spec(id);
+            if (periodic
+                    || own.endAtTick != partition.state.end
+                    || !Objects.equals(spec, own.spec)) {
+                client.checkSize(id.stream(), false);
+            }
+            if (periodic && own.endAtTick == partition.state.end) {
+                partition.checkpoint();
+            }
+            own.spec = spec;
+            own.compactTo = own.endAtTick;
+            own.endAtTick = partition.state.end;
+            own.cutBytes = (long) Math.ceil(cut * partition.state.bytes);
+            if (!own.running) {
+                own.running = true;
+                shard.later(() -> run(id, own));
+            }
+        }
+    }
+
+    private void run(PartitionId id, Progress own) {
+        own.running = false;
+        try {
+            if (shard.journal().takesMore() && step(id, own)) {
+                own.running = true;
+                shard.onceStored(() -> run(id, own));
+            }
+        } catch (StorageException e) {
+            if (errors.isDue()) {
+                LOG.error("cannot apply retention to {}, will retry; check the disk", id, e);
+            }
+        }
+    }
+
+    /** Returns whether more work is due before the next tick. */
+    private boolean step(PartitionId id, Progress own) {
+        StreamSpec spec = spec(id);
+        if (spec == null) {
+            return false;
+        }
+        Retention retention = new Retention(shard, partitions.get(id));
+        boolean expiring = retention.expire(spec.ageMillisMax());
+        if (retention.compact(spec.perTopicMax(), own.compactTo) || expiring) {
+            return true;
+        }
+        long freed = own.cutBytes > 0 ? retention.trimBytes(own.cutBytes) : 0;
+        own.cutBytes -= freed;
+        if (freed > 0 && cuts.isDue()) {
+            LOG.warn(
+                    "the disk budget is used up: dropping the oldest messages of {}; lower maxBytes of the streams, or add disk space and raise storage.queueBudget",
+                    id);
+        }
+        return freed > 0;
+    }
+}

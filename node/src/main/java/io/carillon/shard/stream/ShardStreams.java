@@ -1,0 +1,119 @@
+package io.carillon.shard.stream;
+
+import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.queue.BudgetMonitor;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.queue.QueueWriter;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.stream.PartitionStats;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.client.StreamClient;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest;
+import io.carillon.stream.partition.PartitionResponse;
+import io.carillon.topic.Targets;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The streams of a shard while this node leads it. On the shard's loop. */
+public final class ShardStreams implements BudgetMonitor.History {
+
+    private final ShardContext shard;
+    private final StreamCatalog catalog;
+    private final StreamClient client;
+    private final DeduplicationTable deduplication;
+    private final QueueWriter queues;
+    private final Partitions partitions;
+    private final PartitionServer server;
+    private final RetentionScheduler retention;
+
+    public ShardStreams(
+            ShardContext shard,
+            StreamClient client,
+            DeduplicationTable deduplication,
+            QueueWriter queues) {
+        this.shard = shard;
+        this.catalog = shard.settings().features().streams();
+        this.client = client;
+        this.deduplication = deduplication;
+        this.queues = queues;
+        this.partitions = new Partitions(shard, this::committed);
+        this.server = new PartitionServer(shard, catalog, partitions);
+        this.retention = new RetentionScheduler(shard, catalog, client, partitions);
+    }
+
+    /** Loads the next partition; returns true if more may be left. */
+    public boolean loadSlice() {
+        return partitions.loadSlice();
+    }
+
+    public void begin() {
+        client.addLeader(shard.number(), partitions::stats);
+    }
+
+    /** The leadership is over. */
+    public void end() {
+        client.removeLeader(shard.number());
+        server.answerPolls();
+    }
+
+    /** Called about once a second. */
+    public void tick() {
+        server.tick();
+        if (shard.journal().takesMore()) {
+            retention.tick();
+        }
+    }
+
+    /**
+     * Stores a message together with its number, even if this node does not know the stream yet.
+     */
+    public void append(PartitionId id, Publication publication, @Nullable Receipt receipt) {
+        if (catalog.isDeleted(id.stream())) {
+            queues.respond(receipt, PublishOutcome.Stored.STORED);
+            return;
+        }
+        if (!queues.hasRoom()) {
+            queues.refuse(publication, Targets.NONE, receipt);
+            return;
+        }
+        partitions.sealIfFull();
+        Partition partition = partitions.get(id);
+        retention.makeRoom(partition, publication.message().bytes());
+        PublishSequence sequence = publication.sequence();
+        if (sequence != null) {
+            shard.queues().add(deduplication.takes(sequence, partition.via));
+        }
+        partitions.append(partition, publication);
+        if (receipt != null) {
+            queues.awaitCommit(receipt);
+        }
+    }
+
+    /** The name under which a partition records the numbers of its messages. */
+    public String via(PartitionId id) {
+        return partitions.via(id);
+    }
+
+    public void serve(
+            PartitionId id, PartitionRequest request, CompletableFuture<PartitionResponse> result) {
+        server.serve(id, request, result);
+    }
+
+    private void committed(PartitionId id) {
+        server.answerPolls(id);
+    }
+
+    @Override
+    public long bytes() {
+        return partitions.stats().stream().mapToLong(PartitionStats::bytes).sum();
+    }
+
+    @Override
+    public void cutBack(long bytes) {
+        retention.setOverBudget(bytes);
+    }
+}

@@ -1,0 +1,31 @@
+package io.carillon.shard.stream;
+
+import io.carillon.stream.StreamEntry;
+
+/** Bounds the messages that one task of a shard's loop reads. */
+final class WorkLimit {
+
+    private int messages;
+    private long bytes;
+
+    WorkLimit(int messages, long bytes) {
+        this.messages = messages;
+        this.bytes = bytes;
+    }
+
+    /** A few milliseconds of work. */
+    static WorkLimit ofTask() {
+        return new WorkLimit(4_096, 4 << 20);
+    }
+
+    /** Counts a message; returns whether more may follow. */
+    boolean spend(StreamEntry entry) {
+        messages--;
+        bytes -= entry.bytes();
+        return !isSpent();
+    }
+
+    boolean isSpent() {
+        return messages <= 0 || bytes <= 0;
+    }
+}

@@ -1,0 +1,182 @@
+package io.carillon.stream.client;
+
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest.Measure;
+import io.carillon.stream.partition.PartitionRequest.Trim;
+import io.carillon.stream.partition.PartitionResponse.Offset;
+import io.carillon.stream.partition.PartitionResponse.Run;
+import io.carillon.stream.partition.PartitionResponse.Usage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps each stream within {@code maxBytes} by removing its oldest messages, whichever partitions
+ * hold them. Several nodes may do so at once, because they trim to offsets and not by amounts.
+ */
+final class SizeRetention {
+
+    private static final long DELAY_MILLIS = 500;
+
+    private final PartitionCalls calls;
+    private final StreamCatalog catalog;
+    private final Set<StreamId> scheduled = new HashSet<>();
+    private final Set<StreamId> running = new HashSet<>();
+    private final Set<StreamId> requestedAgain = new HashSet<>();
+
+    /** {@code horizon} marks the last measured run of a partition that has more. */
+    private record Candidate(int partition, Run run, boolean horizon) {}
+
+    SizeRetention(PartitionCalls calls, StreamCatalog catalog) {
+        this.calls = calls;
+        this.catalog = catalog;
+    }
+
+    void request(StreamId stream, boolean urgent) {
+        if (urgent) {
+            start(stream, 2);
+        } else if (scheduled.add(stream)) {
+            calls.loop()
+                    .schedule(
+                            DELAY_MILLIS,
+                            () -> {
+                                scheduled.remove(stream);
+                                request(stream, true);
+                            });
+        }
+    }
+
+    /** Each partition describes {@code depth} times its proportional share of the excess. */
+    private void start(StreamId stream, double depth) {
+        StreamSpec spec = catalog.find(stream);
+        if (spec == null || !catalog.isComplete()) {
+            return;
+        }
+        if (!running.add(stream)) {
+            requestedAgain.add(stream);
+            return;
+        }
+        var _ =
+                round(spec, depth)
+                        .whenComplete(
+                                (more, _) -> {
+                                    running.remove(stream);
+                                    if (Boolean.TRUE.equals(more)) {
+                                        start(stream, depth * 4);
+                                    } else if (requestedAgain.remove(stream)) {
+                                        request(stream, true);
+                                    }
+                                });
+    }
+
+    /** Completes with true if another round can remove more. */
+    private CompletableFuture<Boolean> round(StreamSpec spec, double depth) {
+        long[] wanted = new long[spec.id().partitions()];
+        return measure(spec.id(), wanted)
+                .thenCompose(
+                        sizes -> {
+                            long total = total(sizes);
+                            long excess = total - spec.bytesMax();
+                            if (excess <= 0) {
+                                return CompletableFuture.completedFuture(false);
+                            }
+                            Arrays.fill(wanted, 1);
+                            sizes.forEach(
+                                    (partition, usage) ->
+                                            wanted[partition] +=
+                                                    (long)
+                                                            Math.min(
+                                                                    excess,
+                                                                    depth
+                                                                            * excess
+                                                                            * usage.bytes()
+                                                                            / total));
+                            return measure(spec.id(), wanted)
+                                    .thenCompose(ages -> trim(spec, ages, excess));
+                        });
+    }
+
+    /** Unavailable partitions count as empty, so the others never lose too much. */
+    private CompletableFuture<Map<Integer, Usage>> measure(StreamId stream, long[] oldestBytes) {
+        Map<Integer, Usage> all = new TreeMap<>();
+        Function<PartitionId, CompletableFuture<?>> step =
+                partition ->
+                        calls.once(
+                                        partition,
+                                        new Measure(oldestBytes[partition.number()]),
+                                        Usage.class)
+                                .thenAccept(
+                                        usage ->
+                                                usage.ifPresent(
+                                                        found ->
+                                                                all.put(
+                                                                        partition.number(),
+                                                                        found)));
+        return PartitionCalls.forEach(
+                        stream, IntStream.range(0, stream.partitions()).toArray(), step)
+                .thenApply(_ -> all);
+    }
+
+    private CompletableFuture<Boolean> trim(StreamSpec spec, Map<Integer, Usage> all, long excess) {
+        long left = total(all);
+        // Later appends request their own round; chasing them here would never end.
+        long target = Math.max(spec.bytesMax(), left - excess);
+        long[] cuts = new long[spec.id().partitions()];
+        for (Candidate next : oldestFirst(all)) {
+            if (left <= target || left == next.run().bytes()) {
+                break; // the newest message stays, whatever its size
+            }
+            left -= next.run().bytes();
+            cuts[next.partition()] = next.run().to();
+            if (next.horizon()) {
+                break;
+            }
+        }
+        boolean more = left > target;
+        List<Offset> trimmed = new ArrayList<>();
+        Function<PartitionId, CompletableFuture<?>> step =
+                partition ->
+                        calls.once(partition, new Trim(cuts[partition.number()]), Offset.class)
+                                .thenAccept(head -> head.ifPresent(trimmed::add));
+        return PartitionCalls.forEach(
+                        spec.id(),
+                        IntStream.range(0, cuts.length).filter(each -> cuts[each] > 0).toArray(),
+                        step)
+                .thenApply(_ -> more && !trimmed.isEmpty());
+    }
+
+    private static List<Candidate> oldestFirst(Map<Integer, Usage> all) {
+        List<Candidate> candidates = new ArrayList<>();
+        all.forEach(
+                (partition, usage) -> {
+                    long rest = usage.bytes();
+                    for (Run run : usage.oldest()) {
+                        rest -= run.bytes();
+                        candidates.add(
+                                new Candidate(
+                                        partition,
+                                        run,
+                                        rest > 0 && run.equals(usage.oldest().getLast())));
+                    }
+                });
+        candidates.sort(
+                Comparator.<Candidate>comparingLong(each -> each.run().millis())
+                        .thenComparingLong(each -> each.run().to()));
+        return candidates;
+    }
+
+    private static long total(Map<Integer, Usage> all) {
+        return all.values().stream().mapToLong(Usage::bytes).sum();
+    }
+}

@@ -1,0 +1,149 @@
+package io.carillon.stream.client;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.stream.PartitionStats;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamPage;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.StreamStore;
+import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest.Erase;
+import io.carillon.stream.partition.PartitionRequest.Seek;
+import io.carillon.stream.partition.PartitionResponse.Erased;
+import io.carillon.stream.partition.PartitionResponse.Offset;
+import io.carillon.stream.partition.PartitionTransport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A node's {@link StreamStore}. */
+@AnyThread
+public final class StreamClient implements StreamStore {
+
+    private final Loop loop;
+    private final StreamCatalog catalog;
+    private final PartitionCalls calls;
+    private final SizeRetention retention;
+    private final Map<StreamId, StreamWatch> watches = new HashMap<>();
+    private final Map<Integer, Supplier<List<PartitionStats>>> leaders = new ConcurrentHashMap<>();
+    private volatile PartitionTransport transport;
+
+    public StreamClient(Loop loop, StreamCatalog catalog, PartitionTransport local) {
+        this.loop = loop;
+        this.catalog = catalog;
+        this.transport = local;
+        this.calls =
+                new PartitionCalls(
+                        loop, (partition, request) -> transport.send(partition, request));
+        this.retention = new SizeRetention(calls, catalog);
+    }
+
+    /** Reaches the leaders on other nodes from now on. */
+    public void connect(PartitionTransport cluster) {
+        transport = cluster;
+    }
+
+    /** This node leads the shard. The supplier is called on any thread. */
+    public void addLeader(int shard, Supplier<List<PartitionStats>> stats) {
+        leaders.put(shard, stats);
+    }
+
+    public void removeLeader(int shard) {
+        leaders.remove(shard);
+    }
+
+    /** Enforces a stream's {@code maxBytes}, at once or within a second. */
+    public void checkSize(StreamId stream, boolean urgent) {
+        loop.offer(() -> retention.request(stream, urgent));
+    }
+
+    @Override
+    public List<PartitionStats> ledHere() {
+        return leaders.values().stream()
+                .flatMap(each -> each.get().stream())
+                .filter(each -> !catalog.isDeleted(each.stream()))
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<StreamPage> read(StreamRead read) {
+        if (read.waitMillis() <= 0 || read.newestFirst() || read.untilMillis() != Long.MAX_VALUE) {
+            return onLoop(
+                    () -> PageMerge.read(calls, read, read.stream().partitionsOf(read.filter())));
+        }
+        CompletableFuture<StreamPage> page = new CompletableFuture<>();
+        loop.offer(() -> watches.computeIfAbsent(read.stream(), this::watch).read(read, page));
+        return page;
+    }
+
+    private StreamWatch watch(StreamId stream) {
+        return new StreamWatch(calls, catalog, stream, () -> watches.remove(stream));
+    }
+
+    @Override
+    public CompletableFuture<long[]> resolve(
+            StreamId stream, TopicFilter filter, long sinceMillis) {
+        long[] position = new long[stream.partitions()];
+        Function<PartitionId, CompletableFuture<?>> seek =
+                partition ->
+                        calls.retrying(partition, new Seek(sinceMillis), Offset.class)
+                                .thenAccept(
+                                        offset -> position[partition.number()] = offset.value());
+        return onLoop(() -> PartitionCalls.forEach(stream, stream.partitionsOf(filter), seek))
+                .thenApply(_ -> position);
+    }
+
+    @Override
+    public CompletableFuture<Long> erase(StreamId stream, TopicFilter filter, boolean dryRun) {
+        LongAdder count = new LongAdder();
+        Function<PartitionId, CompletableFuture<?>> erase =
+                partition -> {
+                    CompletableFuture<Void> done = new CompletableFuture<>();
+                    eraseRest(partition, new Erase(filter, 0, Long.MAX_VALUE, dryRun), count, done);
+                    return done;
+                };
+        return onLoop(() -> PartitionCalls.forEach(stream, stream.partitionsOf(filter), erase))
+                .thenApply(_ -> count.sum());
+    }
+
+    private void eraseRest(
+            PartitionId partition, Erase step, LongAdder count, CompletableFuture<Void> done) {
+        var _ =
+                calls.retrying(partition, step, Erased.class)
+                        .whenComplete(
+                                (erased, failure) -> {
+                                    if (erased == null) {
+                                        done.completeExceptionally(failure);
+                                        return;
+                                    }
+                                    count.add(erased.count());
+                                    if (erased.next() < erased.to()) {
+                                        eraseRest(
+                                                partition,
+                                                new Erase(
+                                                        step.filter(),
+                                                        erased.next(),
+                                                        erased.to(),
+                                                        step.dryRun()),
+                                                count,
+                                                done);
+                                    } else {
+                                        done.complete(null);
+                                    }
+                                });
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> onLoop(
+            Supplier<CompletableFuture<T>> task) {
+        return CompletableFuture.completedFuture(task).thenComposeAsync(Supplier::get, loop);
+    }
+}

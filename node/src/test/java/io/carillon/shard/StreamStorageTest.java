@@ -1,0 +1,273 @@
+package io.carillon.shard;
+
+import static io.carillon.shard.TestStream.payloads;
+import static io.carillon.shard.TestStream.query;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.budget.DiskBudget;
+import io.carillon.budget.Volume;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.store.Spaces;
+import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StreamStorageTest {
+
+    private final TestStream stream = new TestStream(4);
+
+    @AfterEach
+    void noTaskFailed() {
+        stream.node.assertHealthy();
+    }
+
+    @Test
+    void aMessageIsNeitherAcknowledgedNorReadBeforeItsCommit() {
+        Message message =
+                new Message(
+                        Topic.of("dev/1"),
+                        new byte[] {7},
+                        MessageProperties.ofChecked(new byte[] {1, 1}),
+                        Message.NEVER);
+        var receipt =
+                stream.node.publish(
+                        new Publication(
+                                message,
+                                QoS.AT_LEAST_ONCE,
+                                true,
+                                "c",
+                                0,
+                                null,
+                                Principal.user("u")));
+        var page = stream.catalog.store().read(query("#"));
+        stream.node.runWithoutSync();
+        assertNull(receipt.outcome());
+        assertFalse(page.isDone());
+
+        stream.node.run();
+        stream.node = stream.node.crash();
+
+        assertEquals(ReasonCode.SUCCESS, receipt.outcome());
+        assertEquals(
+                List.of(
+                        new StreamEntry(
+                                TestStream.ID.partitionOf("dev/1"),
+                                0,
+                                TestNode.START_MILLIS,
+                                message,
+                                QoS.AT_LEAST_ONCE,
+                                true,
+                                "c",
+                                "u")),
+                stream.entries(query("#")));
+    }
+
+    @Test
+    void eachStreamStoresARepeatedMessageOnce() {
+        StreamId other = new StreamId("other", 0, 6);
+        stream.catalog.replace(
+                List.of(stream.catalog.all().getFirst(), new StreamSpec(other, "#", 0, 1 << 20, 0)),
+                Map.of());
+        for (int i = 0; i < 2; i++) {
+            stream.node.publish(
+                    TestNode.publication("dev/1", "a", QoS.EXACTLY_ONCE, false)
+                            .with(new PublishSequence(5, 1, true)));
+            stream.node.run();
+            stream.node = stream.node.crash();
+        }
+
+        assertEquals(List.of("a"), stream.read("#"));
+        assertEquals(1, stream.entries(StreamRead.of(other, TopicFilter.of("#"))).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 500", "50, 500", "3, 20000", "5000, 500"})
+    void theNewestMessagesOfTheWholeStreamFillMaxBytes(int topics, int size) {
+        int max = 200_000;
+        stream.limit(0, max, 0);
+        long[] start = stream.position(StreamStore.EARLIEST);
+        int count = 10 * max / size;
+        for (int i = 0; i < count; i++) {
+            stream.publish("dev/" + (i < count / 2 ? i : i % topics), i + " ".repeat(size));
+            assertTrue(stream.bytes() < 2 * max);
+        }
+        stream.node.advanceSeconds(2);
+
+        List<String> kept = stream.read("#");
+        assertEquals(
+                IntStream.range(count - kept.size(), count).mapToObj(String::valueOf).toList(),
+                kept);
+        assertTrue(stream.bytes() <= max && stream.bytes() > max - 2 * size, "" + stream.bytes());
+        assertTrue(stream.rows("il") <= 2L * kept.size());
+        assertEquals(count - kept.size(), stream.page(query("#").at(start)).overtaken());
+    }
+
+    @Test
+    void aLoweredLimitAppliesWithoutTraffic() {
+        burst(30_000, 100);
+        stream.node.advanceSeconds(2);
+        stream.publish("dev/large", "x".repeat(5_000));
+        stream.node.advanceSeconds(2);
+        stream.limit(0, 1_024, 0);
+        stream.node.advanceSeconds(2);
+
+        assertEquals(List.of("x".repeat(5_000)), stream.read("#"));
+    }
+
+    @Test
+    void ageAndMessageExpiryApply() {
+        stream.limit(10_000, 1 << 20, 0);
+        stream.publish("dev/1", "a");
+        Message expiring =
+                new Message(
+                        Topic.of("dev/1"),
+                        new byte[] {'b'},
+                        MessageProperties.NONE,
+                        TestNode.START_MILLIS + 3_000);
+        stream.node.publish(new Publication(expiring, QoS.AT_LEAST_ONCE, false, null));
+        assertEquals(List.of("a", "b"), stream.read("#"));
+        stream.node.advanceSeconds(5);
+        stream.publish("dev/1", "c");
+        assertEquals(List.of("a", "c"), stream.read("#"));
+        stream.node.advanceSeconds(5);
+        assertEquals(List.of("c"), stream.read("dev/1"));
+        stream.node.advanceSeconds(7);
+        assertEquals(0, stream.rows("il"));
+    }
+
+    @Test
+    void displacedMessagesDoNotPushOutAQuietTopic() {
+        stream.limit(0, 10_000, 2);
+        stream.publish("dev/quiet", "q");
+        burst(10_000, 1);
+        stream.node.advanceSeconds(3);
+
+        assertEquals(List.of("q"), stream.read("dev/quiet"));
+        assertEquals(List.of("9998", "9999"), stream.read("dev/0/data"));
+        assertTrue(stream.rows("iln") <= 8);
+    }
+
+    @Test
+    void onlyAnExplicitDeletionDropsData() {
+        stream.limit(60_000, 1 << 20, 1);
+        stream.publish("dev/1", "a");
+        stream.node.advanceSeconds(3);
+        stream.catalog.replace(List.of(), Map.of());
+        stream.node.advanceSeconds(120);
+        assertEquals(List.of("a"), stream.read("#"));
+        assertFalse(Spaces.isEmpty(stream.node.memory));
+        var waiting = stream.catalog.store().read(query("dev/2").waiting(60_000));
+        stream.node.run();
+
+        StreamId again = new StreamId("s", 9, 6);
+        stream.catalog.replace(List.of(new StreamSpec(again, "#", 0, 1 << 20, 0)), Map.of("s", 9L));
+
+        assertEquals(List.of(), stream.entries(StreamRead.of(again, TopicFilter.of("#"))));
+        stream.node.advanceSeconds(3);
+        assertEquals(0, stream.rows("ciln"));
+        assertTrue(waiting.isDone());
+    }
+
+    @Test
+    void historyCountsAgainstTheDiskBudget() {
+        DiskBudget budget = stream.node.shards.diskSpace().budget();
+        budget.setVolume(new Volume(100_000, 1 << 30, 0));
+        burst(1_000, 50);
+        stream.node.advanceSeconds(2);
+        assertEquals(stream.bytes(), budget.borrowedBytes());
+
+        burst(4_000, 50);
+        stream.node.advanceSeconds(30);
+        assertEquals(99_000, stream.bytes(), 1_000);
+    }
+
+    @Test
+    void aWaitingReadIgnoresOtherTopicsAndIsNotOvertakenByThem() {
+        stream.limit(0, 2_000, 0);
+        var page =
+                stream.catalog
+                        .store()
+                        .read(
+                                query("dev/7/#")
+                                        .at(stream.position(StreamStore.LATEST))
+                                        .waiting(60_000));
+        for (int i = 0; i < 3_000; i++) {
+            stream.publish("dev/7" + i % 20, "other");
+        }
+        assertFalse(page.isDone());
+
+        stream.publish("dev/7", "own");
+        stream.node.advanceSeconds(1);
+
+        assertEquals(List.of("own"), payloads(stream.await(page).entries()));
+        assertEquals(0, page.join().overtaken());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dev/own/data", "dev/own/#", "dev/own/+"})
+    void theCostOfOneDevicesHistoryDoesNotGrowWithTheStream(String filter) {
+        stream.publish("dev/own/data", "a");
+        burst(1_200, 100);
+        int small = reads(filter);
+        burst(60_000, 5_000);
+
+        assertTrue(reads(filter) <= small + 6);
+    }
+
+    @Test
+    void aFilterWithoutAPrefixFindsAndErasesAmongManyTopics() {
+        burst(40_000, 10_000);
+        stream.publish("dev/1/alarm", "a");
+
+        assertEquals(List.of("a"), stream.read("+/+/alarm"));
+        assertEquals(40_000, stream.erase("+/+/data", false));
+        assertEquals(2, stream.rows("il"));
+    }
+
+    private int reads(String filter) {
+        List<CountingStore> stores = new ArrayList<>();
+        stream.node =
+                stream.node.reopen(
+                        0,
+                        stream.settings,
+                        store -> {
+                            stores.add(new CountingStore(store));
+                            return stores.getFirst();
+                        });
+        stream.node.run();
+        int before = stores.getFirst().reads(Spaces.COUNTERS);
+        assertEquals(List.of("a"), stream.read(filter));
+        return stores.getFirst().reads(Spaces.COUNTERS) - before;
+    }
+
+    private void burst(int count, int topics) {
+        for (int i = 0; i < count; i++) {
+            stream.node.publish("dev/" + i % topics + "/data", "" + i, QoS.AT_LEAST_ONCE);
+            if (i % 200 == 199) {
+                stream.node.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.carillon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.ShardFeatures;
+import io.carillon.stream.PartitionStats;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamPage;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.StreamSpec;
+import io.carillon.testing.Seeds;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A stream is written and followed under all kinds of faults, and then trimmed and erased across
+ * nodes.
+ */
+class StreamFailoverTest {
+
+    private static final StreamId ID = new StreamId("s", 0, 5);
+    private static final StreamRead ALL =
+            StreamRead.of(ID, TopicFilter.of("#")).limit(10_000, 1 << 20);
+
+    private final List<StreamEntry> followed = new ArrayList<>();
+    private final List<SimClient> publishers = new ArrayList<>();
+    private long[] position = ALL.position();
+    private CompletableFuture<StreamPage> page = new CompletableFuture<>();
+    private long giveUpMillis;
+    private Simulation simulation;
+
+    static LongStream seeds() {
+        return Seeds.of(1, 2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyAcknowledgedMessageIsStoredOnceAndInOrder(long seed) {
+        simulation = new Simulation(seed, Simulation.NODES);
+        simulation.world().features =
+                ShardFeatures.NONE.withStreams(StreamCatalog.of(spec(1 << 20)));
+        simulation.found();
+        for (int i = 0; i < 4; i++) {
+            publishers.add(simulation.connect(anyNode(), "p" + i, true));
+        }
+        Chaos faults = simulation.faults();
+        faults.start();
+        for (int step = 0; step < 200; step++) {
+            proceed();
+            publishers.stream()
+                    .filter(SimClient::mayPublish)
+                    .forEach(
+                            each ->
+                                    each.publish(
+                                            "dev/"
+                                                    + each.profile.id()
+                                                    + "/"
+                                                    + simulation.world().upTo(3),
+                                            QoS.EXACTLY_ONCE,
+                                            Ledger.Kind.PASS));
+            simulation.pass(50);
+        }
+        faults.stop();
+        simulation.await("the cluster heals", 60_000, () -> proceed() && simulation.allReady());
+        List<Integer> accepted =
+                simulation.ledger().sent.stream()
+                        .filter(Ledger.Sent::isAccepted)
+                        .map(each -> each.number)
+                        .toList();
+        assertFalse(accepted.isEmpty());
+        simulation.await(
+                "the reader has everything",
+                20_000,
+                () ->
+                        proceed()
+                                && followed.stream()
+                                        .map(StreamFailoverTest::number)
+                                        .collect(Collectors.toSet())
+                                        .containsAll(accepted));
+        Map<String, Integer> newest = new HashMap<>();
+        for (StreamEntry entry : followed) {
+            assertTrue(number(entry) > newest.getOrDefault(entry.topic(), -1), entry.toString());
+            newest.put(entry.topic(), number(entry));
+        }
+        trimAndErase();
+        simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
+    }
+
+    private void trimAndErase() {
+        long half = bytes() / 2;
+        simulation
+                .nodes()
+                .forEach(
+                        node ->
+                                shards(node)
+                                        .features()
+                                        .streams()
+                                        .replace(List.of(spec(half)), Map.of()));
+        simulation.await("the stream is trimmed", 40_000, () -> Math.abs(bytes() - half) < 100);
+        var erased = shards(anyNode()).streams().erase(ID, ALL.filter(), false);
+        simulation.await("it is erased", 10_000, erased::isDone);
+        assertTrue(erased.join() > 0);
+        assertEquals(0, bytes());
+    }
+
+    /**
+     * Reads on at any node, and reconnects. True once all publishers have their acknowledgements.
+     */
+    private boolean proceed() {
+        SimNode node = anyNode();
+        long now = simulation.world().clock.millis();
+        if (node.isUp() && (page.isDone() || now > giveUpMillis)) {
+            if (!page.cancel(false)) {
+                followed.addAll(page.join().entries());
+                position = page.join().next();
+            }
+            page = shards(node).streams().read(ALL.at(position).waiting(500));
+            giveUpMillis = now + 2_000;
+        }
+        publishers.stream()
+                .filter(each -> node.isUp() && !each.isConnecting())
+                .forEach(each -> each.connect(node, false));
+        return publishers.stream().allMatch(each -> each.isIn() && each.isDone());
+    }
+
+    private long bytes() {
+        return simulation.nodes().stream()
+                .flatMap(node -> shards(node).streams().ledHere().stream())
+                .mapToLong(PartitionStats::bytes)
+                .sum();
+    }
+
+    private static StreamSpec spec(long bytesMax) {
+        return new StreamSpec(ID, "dev/#", 0, bytesMax, 0);
+    }
+
+    private static int number(StreamEntry entry) {
+        return Integer.parseInt(new String(entry.message().payload(), StandardCharsets.UTF_8));
+    }
+
+    private static Shards shards(SimNode node) {
+        return node.running().serving.shards;
+    }
+
+    private SimNode anyNode() {
+        return simulation.nodes().get(simulation.world().upTo(Simulation.NODES));
+    }
+}
