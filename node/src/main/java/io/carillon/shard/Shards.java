@@ -432,6 +432,11 @@ public final class Shards implements SessionOwner, RetainedSource {
         return log.congested() || stalledInboxes.get() > 0;
     }
 
+    @Override
+    public void expectBatch(long number) {
+        log.expectBatch(number);
+    }
+
     private Shard of(String key) {
         return shards[number(key)];
     }

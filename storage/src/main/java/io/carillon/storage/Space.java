@@ -1,19 +1,30 @@
 package io.carillon.storage;
 
-import java.util.regex.Pattern;
-
 /**
  * A named part of a store with an order of keys of its own (a column family in RocksDB).
  *
  * @param name lower case letters, digits and dashes; part of the format on disk
  */
 public record Space(String name) {
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,63}");
+    private static final int NAME_LENGTH_MAX = 64;
 
     public Space {
         // RocksDB's own first column family is called default; the store keeps its marks there.
-        if (!NAME.matcher(name).matches() || name.equals("default")) {
+        if (!isValid(name) || name.equals("default")) {
             throw new IllegalArgumentException("invalid space name: " + name);
         }
+    }
+
+    /** Without a regular expression, because followers read the names of each entry. */
+    private static boolean isValid(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean letter = c >= 'a' && c <= 'z';
+            boolean digitOrDash = (c >= '0' && c <= '9') || c == '-';
+            if (!letter && (i == 0 || !digitOrDash)) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && name.length() <= NAME_LENGTH_MAX;
     }
 }

@@ -50,6 +50,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private final LocalLogSettings settings;
     private final Loop committer;
     private final TimedSync disk;
+    private final SyncPacer pacer = new SyncPacer();
     private final @Nullable ThreadLoop ownCommitter;
     private final Epoch epoch;
     private final Map<ShardId, ShardLog<R>> shardLogs = new ConcurrentHashMap<>();
@@ -155,6 +156,11 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     @Override
+    public void expectBatch(long number) {
+        pacer.expect(number);
+    }
+
+    @Override
     public boolean full() {
         return uncommittedBytes.get() >= settings.uncommittedBytesMax() / 2;
     }
@@ -223,7 +229,9 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     void wrote(Loop loop, long bytes) {
         uncommittedBytes.addAndGet(bytes);
         disk.wrote();
-        if (!awaitsDisk() || !commitRequested.compareAndSet(false, true)) {
+        if (!awaitsDisk()
+                || !commitRequested.compareAndSet(false, true)
+                || pacer.postpone(committer, this::commit)) {
             return;
         }
         if (isIdle(loop)) {

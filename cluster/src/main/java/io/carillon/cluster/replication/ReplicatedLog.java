@@ -46,6 +46,14 @@ public interface ReplicatedLog<R> {
     default void resign(ShardId shard, String reason) {}
 
     /**
+     * Announces records for many shards that may wait a few milliseconds to share syncs. Any
+     * thread.
+     *
+     * @param number the same for all parts of one batch
+     */
+    default void expectBatch(long number) {}
+
+    /**
      * True while so much waits to become durable that whoever feeds the log should pause. Refusals
      * with {@link AppendRefused.Reason#BUSY} come much later. Any thread; never blocks.
      */

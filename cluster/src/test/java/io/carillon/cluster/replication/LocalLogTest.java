@@ -67,6 +67,39 @@ class LocalLogTest {
     }
 
     @Test
+    void theShardsOfAnAnnouncedBatchShareOneSync() {
+        open(new SyncPolicy.Always());
+        long syncs = store.syncs();
+        log.expectBatch(1);
+        turn(loop0, () -> append(S0, m0, "a"));
+        runAll();
+        clock.advanceMillis(SyncPacer.DELAY_MILLIS - 1);
+        turn(loop1, () -> append(S1, m1, "b"));
+        runAll();
+        assertEquals(0, m0.committed + m1.committed);
+
+        clock.advanceMillis(1);
+        runAll();
+        assertEquals(2, m0.committed + m1.committed);
+        assertEquals(syncs + 1, store.syncs());
+    }
+
+    @Test
+    void batchesDoNotDelayAClientThatWaitsForEachCommit() {
+        open(new SyncPolicy.Always());
+        int sent = 0;
+        for (int batch = 1; batch <= 3; batch++) {
+            for (int i = 0; i <= SyncPacer.SYNCS_PER_BATCH_MAX; i++) {
+                turn(loop0, () -> append(S0, m0, "a"));
+                runAll();
+                assertEquals(++sent, m0.committed);
+            }
+            log.expectBatch(batch);
+            log.expectBatch(batch); // from a second event loop
+        }
+    }
+
+    @Test
     void aRecordThatChangesNothingIsCommittedInItsOrder() {
         open(new SyncPolicy.Always());
         turn(loop0, () -> append(S0, m0, "nothing"));

@@ -1,6 +1,7 @@
 package io.carillon.net.loop;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.shard.api.SessionOwner;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,7 @@ public final class PublishBatcher {
     }
 
     /** Runs the task with the next batch; false if there is too little traffic for batches. */
-    public boolean offer(Runnable start, long nowMillis, long intervalMillis) {
+    public boolean offer(Runnable start, SessionOwner shards, long nowMillis, long intervalMillis) {
         long current = nowMillis / PERIOD_MILLIS;
         if (current != period) {
             ofLastPeriod = current == period + 1 ? ofThisPeriod : 0;
@@ -51,7 +52,7 @@ public final class PublishBatcher {
         if (waiting.isEmpty()) {
             var _ =
                     loop.schedule(
-                            this::startAll,
+                            () -> startAll(shards, nowMillis / intervalMillis),
                             intervalMillis - Math.floorMod(nowMillis, intervalMillis),
                             TimeUnit.MILLISECONDS);
         }
@@ -59,7 +60,10 @@ public final class PublishBatcher {
         return true;
     }
 
-    private void startAll() {
+    private void startAll(SessionOwner shards, long number) {
+        if (waiting.size() > 1) {
+            shards.expectBatch(number);
+        }
         while (!waiting.isEmpty()) {
             waiting.remove().run();
         }

@@ -63,6 +63,7 @@ final class SparsePublisher {
                 .batcher()
                 .offer(
                         this::release,
+                        broker.sessions(),
                         broker.clock().millis(),
                         broker.limits().batchIntervalMillis())) {
             release();

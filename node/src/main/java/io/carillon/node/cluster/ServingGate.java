@@ -126,6 +126,11 @@ final class ServingGate implements SessionOwner {
     }
 
     @Override
+    public void expectBatch(long number) {
+        sessions.expectBatch(number);
+    }
+
+    @Override
     public boolean lagging() {
         return dispatcher.lagging();
     }

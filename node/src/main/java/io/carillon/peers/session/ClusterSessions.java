@@ -191,6 +191,11 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     @Override
+    public void expectBatch(long number) {
+        shards.expectBatch(number);
+    }
+
+    @Override
     @AnyThread
     public boolean recordsPublishers() {
         return shards.recordsPublishers();

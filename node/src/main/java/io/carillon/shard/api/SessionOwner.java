@@ -42,6 +42,9 @@ public interface SessionOwner {
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();
 
+    /** The messages of several clients follow, and may wait to share a sync. */
+    default void expectBatch(long number) {}
+
     ConsumerLag consumerLag();
 
     /** True while a backlog builds up: publishers whose acknowledgements are slow should pause. */

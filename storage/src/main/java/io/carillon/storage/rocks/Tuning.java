@@ -149,6 +149,8 @@ final class Tuning implements AutoCloseable {
         db.setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
+                // A loop that waits for another's write would spin for 100 µs.
+                .setEnableWriteThreadAdaptiveYield(false)
                 .setWalRecoveryMode(
                         settings.salvage()
                                 ? WALRecoveryMode.PointInTimeRecovery

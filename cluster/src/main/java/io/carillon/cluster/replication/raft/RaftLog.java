@@ -253,6 +253,11 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     @Override
+    public void expectBatch(long number) {
+        shared.disk().expectBatch(number);
+    }
+
+    @Override
     public boolean full() {
         return shared.backlog().full();
     }

@@ -12,6 +12,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.AppendRefused;
+import io.carillon.cluster.replication.SyncPacer;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.group.RaftHost;
@@ -54,6 +55,21 @@ class RaftLogTest {
             assertEquals(node.equals(leader) ? 1 : 0, node.log.stats().committedEntries());
         }
         assertEquals(4, leader.committed);
+    }
+
+    @Test
+    void anAnnouncedBatchCommitsOnlyAfterItsDelayedSync() {
+        TestGroup.Node leader = trio.leader();
+        trio.pass(1_000);
+        List<Long> before = trio.nodes.stream().map(node -> node.store.syncs()).toList();
+        trio.nodes.forEach(node -> node.log.expectBatch(1));
+        leader.append("a", "b");
+        trio.pass(SyncPacer.DELAY_MILLIS - 1);
+        assertEquals(0, leader.committed);
+
+        trio.pass(1);
+        assertEquals(2, leader.committed);
+        trio.nodes.forEach(node -> assertEquals(before.get(node.number) + 1, node.store.syncs()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft.store;
 
+import io.carillon.cluster.replication.SyncPacer;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.TimedSync;
 import io.carillon.loop.Loop;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskSync {
     private final TimedSync disk;
+    private final SyncPacer pacer = new SyncPacer();
     private final SyncPolicy policy;
     private final Loop committer;
     private final boolean mayUseIdleLoops;
@@ -66,6 +68,10 @@ public final class DiskSync {
         return disk.syncs();
     }
 
+    public void expectBatch(long number) {
+        pacer.expect(number);
+    }
+
     void add(Loop loop, WriteGate gate) {
         gates.computeIfAbsent(loop, each -> new CopyOnWriteArrayList<>()).add(gate);
     }
@@ -81,7 +87,7 @@ public final class DiskSync {
 
     /** What gates have written is to be made durable, where that is awaited. On a gate's loop. */
     void await(Loop loop) {
-        if (!requested.compareAndSet(false, true)) {
+        if (!requested.compareAndSet(false, true) || pacer.postpone(committer, this::syncGroup)) {
             return;
         }
         if (isIdle(loop)) {
