@@ -1,5 +1,8 @@
 package io.carillon.node;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -9,7 +12,10 @@ import org.junit.jupiter.api.Test;
 final class AotTrainingTest {
 
     @Test
-    void comesToItsEndAlone() throws Exception {
-        AotTraining.trainAlone();
+    void theOpenAndTheSecuredFleetReceiveCommands() throws Exception {
+        String report = AotTraining.train(false, Duration.ZERO);
+
+        assertTrue(report.contains("open fleet: ") && report.contains("secured fleet: "), report);
+        assertTrue(report.endsWith("training is complete"), report);
     }
 }
