@@ -6,7 +6,7 @@
 
   <groupId>io.carillon</groupId>
   <artifactId>carillon</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Carillon</name>
   <description>A clustered MQTT broker</description>
@@ -31,6 +31,9 @@
   </modules>
 
   <properties>
+    <!-- The version. VersionTest copies it to the chart, the image's label and the manual. -->
+    <revision>0.2.0</revision>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -650,6 +653,26 @@
             <arg>-J-Xmn512m</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+
+      <!-- Resolves the version in installed POMs. Bound after `package`, which does not need it. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
 
       <!-- *Test: units and whole parts in one JVM. -->

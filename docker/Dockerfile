@@ -9,9 +9,12 @@ ARG BASE_IMAGE=debian:bookworm-20261104-slim@sha256:734a72b3d6142a71993b4bc580ca
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .
+# The commit that --version reports; the build context has no .git.
+ARG REVISION=unknown
 # Java's own options come before CARILLON_JAVA_OPTS, which win. Without a limit for the container half of the
 # machine's memory is the heap's; else lib/memory.sh says how much.
-RUN JLINK_OPTIONS=--add-options=-XX:MaxRAMPercentage=50 node/package --tree /image/opt/carillon \
+RUN MAVEN_OPTS="${MAVEN_OPTS:-} -Dcarillon.commit=$REVISION" \
+    JLINK_OPTIONS=--add-options=-XX:MaxRAMPercentage=50 node/package --tree /image/opt/carillon \
     && rm -r /image/opt/carillon/share \
     && ln -s carillon/java /image/opt/java
 
@@ -23,7 +26,8 @@ RUN /slim /picked
 
 FROM scratch
 COPY --from=base /picked/ /
-ARG VERSION=0.1.0-SNAPSHOT
+# Copied from pom.xml by VersionTest.
+ARG VERSION=0.2.0
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Carillon" \
       org.opencontainers.image.description="A clustered MQTT broker" \
@@ -37,7 +41,7 @@ COPY docker/health docker/hello /opt/carillon/bin/
 COPY docker/carillon.yaml /etc/carillon/carillon.yaml
 # What Java keeps for faster starts belongs to this Java, this folder and these options: so it is made here.
 # Under emulation a cluster may not come up in time.
-RUN { carillon --make-aot cluster || carillon --make-aot; } \
+RUN { carillon --make-aot cluster || carillon --make-aot || echo "continuing without an AOT cache"; } \
     && carillonctl --help >/dev/null \
     && mkdir /var/lib/carillon \
     && chown 10001:10001 /var/lib/carillon

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.carillon</groupId>
     <artifactId>carillon</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>carillon-node</artifactId>
   <name>Carillon node</name>
@@ -217,13 +217,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <!-- The version, which only Maven knows. -->
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <!-- What is in the distribution, by name, version, licence and hash: bom.json, of CycloneDX. Made with
            the tests only: it asks for the descriptions of everything, and whoever just starts does not wait. -->
@@ -326,7 +319,7 @@
                 <exec executable="${project.build.directory}/carillon/bin/carillon"
                       output="${project.build.directory}/aot.log" failifexecutionfails="false" timeout="300000">
                   <arg line="--make-aot cluster"/>
-                  <env key="CARILLON_JAVA_OPTS" value="-Xmx512m -XX:TieredStopAtLevel=1"/>
+                  <env key="CARILLON_JAVA_OPTS" value="-Xmx512m"/>
                 </exec>
               </target>
             </configuration>

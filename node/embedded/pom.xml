@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.carillon</groupId>
     <artifactId>carillon</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>carillon-embedded</artifactId>

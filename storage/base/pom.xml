@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.carillon</groupId>
     <artifactId>carillon</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>carillon-base</artifactId>
@@ -44,4 +44,39 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The version and the commit. Without git or .git, the commit is -Dcarillon.commit, or unknown. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/../.." outputproperty="carillon.commit"
+                      errorproperty="git.error" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+                <echo file="${project.build.directory}/version.properties"
+                      message="version=${project.version}${line.separator}commit=${carillon.commit}"/>
+                <!-- Only if it differs: a new file would make all modules compile again. -->
+                <property name="release.dir" value="${project.build.outputDirectory}/io/carillon/release"/>
+                <copy todir="${release.dir}" overwrite="true">
+                  <fileset dir="${project.build.directory}" includes="version.properties">
+                    <different targetdir="${release.dir}"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

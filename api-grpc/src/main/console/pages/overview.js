@@ -6,6 +6,7 @@ import { Chart } from '../parts/chart.js';
 import { ask } from '../parts/dialog.js';
 import { ago, badge, brief, bytes, count } from '../parts/format.js';
 import { section, table } from '../parts/layout.js';
+import { loopbackNotice } from '../parts/loopback.js';
 import { html } from '../toolkit.js';
 
 /** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[], access?: AccessSettings, errors: string[] }} State */
@@ -19,7 +20,7 @@ export function overview(view) {
 
   view.show(
     () => html`<h1>Overview</h1>
-      ${state ? html`${health(state)}${upgrade(view, state.cluster)}${security(state)}${tiles(state)}${degraded(state)}` : ''}
+      ${state ? html`${health(state)}${upgrade(view, state.cluster)}${security(state)}${loopbackNotice(state.cluster)}${tiles(state)}${degraded(state)}` : ''}
       <div class="columns">
         ${section('Messages per second', messages.element)} ${section('Connections', connections.element)}
       </div>
@@ -204,7 +205,7 @@ function nodes(all) {
       '>Heap': known((node) => `${bytes(node.heapBytes)} of ${bytes(node.heapBytesMax)}`),
       '>Disk free': known((node) => bytes(node.diskFreeBytes)),
       Started: (node) => ago(node.started),
-      Version: (node) => node.version,
+      Version: (node) => html`<span title=${node.commit && `Commit ${node.commit}`}>${node.version}</span>`,
     },
     '',
   );

@@ -1,10 +1,11 @@
-/** @import { User } from 'carillon' */
+/** @import { Cluster, User } from 'carillon' */
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
 import { address, badge, expiry, name, rulesLink, visible } from '../parts/format.js';
 import { choice, field, form, pattern } from '../parts/forms.js';
 import { heading, missing, row, table } from '../parts/layout.js';
+import { loopbackNotice } from '../parts/loopback.js';
 import { Pager } from '../parts/pager.js';
 import { effectiveState } from '../parts/user-access.js';
 import {
@@ -86,13 +87,23 @@ export function users(view) {
     may('UserService/ImportUsers') ? html`<a class="button" href="#/user-import">Import</a>` : '',
     view.button('Add user', 'UserService/CreateUser', addUser),
   );
+  /** @type {Cluster | undefined} */
+  let cluster;
   view.show(
-    () => html`${title}
+    () => html`${title}${loopbackNotice(cluster)}
     <section>
       ${search} ${missing(pager.page)} ${table('Users', pager.page?.users, columns, 'No users found.')} ${pager.controls()}
     </section>`,
   );
   view.load(pager.reload);
+  // Only for the notice, so the page neither waits for it nor fails with it.
+  call('ClusterService/GetCluster').then(
+    (answer) => {
+      cluster = answer;
+      view.draw();
+    },
+    () => undefined,
+  );
 }
 
 /** @param {User} user */

@@ -12,6 +12,7 @@ test('a new user secures the broker, and adds a device and a PostgreSQL sink', a
   const anonymous = closed(await plant.connect('anonymous'));
   const tab = await plant.open('', { role: null });
   await sees(tab, 'Healthy');
+  await sees(tab, 'carillon init HOST');
   await follow(tab, 'Secure the broker');
   await press(tab, 'Add rule');
   await fill(tab, { 'Topic filters': 'devices/%u/#' });
@@ -26,6 +27,7 @@ test('a new user secures the broker, and adds a device and a PostgreSQL sink', a
   await press(tab, 'Add user');
   await confirm(tab, 'Create', { Name: 'press-1' });
   const device = await plant.connect('press-1', { username: 'press-1', password: await takeSecret(tab) });
+  await sees(tab, 'Remote devices cannot reach this broker');
 
   await follow(tab, 'Sinks and bridges');
   await follow(tab, 'Add sink');

@@ -4,7 +4,7 @@ import io.carillon.bench.picture.Drawing;
 import io.carillon.bench.report.Machine;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.RunPicture;
-import io.carillon.config.Version;
+import io.carillon.release.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.carillon.compare;
 
-import io.carillon.config.Version;
+import io.carillon.release.Version;
 import io.carillon.testing.Commands;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.InstalledProgram;

@@ -18,6 +18,7 @@ import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Readiness;
+import io.carillon.release.Version;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,7 @@ public record NodeFacts(
                 .getNodeBuilder()
                 .setName(name)
                 .setVersion(version)
+                .setCommit(Version.COMMIT)
                 .setFeatureLevel((int) metrics.value(Metric.FEATURE_LEVEL))
                 .setMaxFeatureLevel(FeatureLevel.LATEST)
                 .setState(reasons.isEmpty() ? Node.State.READY : Node.State.NOT_READY)

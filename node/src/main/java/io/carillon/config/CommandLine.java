@@ -64,13 +64,14 @@ public record CommandLine(
             Runs a Carillon MQTT broker in the foreground.
 
             Usage: carillon [--config FILE] [--set KEY=VALUE]...
+                   carillon init HOST   write a secure configuration for remote devices
 
               --config FILE     read the configuration from a YAML file
               --set KEY=VALUE   override a key, such as node.dataDir=/var/lib/carillon
               --check           check the configuration and its files, then exit with 0 or 1
               --check-settings  the same, but ignore the files that settings name
               --print-config    print the effective configuration, secrets masked, then exit
-              --version         print the version, then exit
+              --version         print the version and commit, then exit
               --help            print this help, then exit
 
               --restore FILE    fill the empty node.dataDir from a file of carillonctl cluster backup,

@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import io.carillon.config.node.LogConfig;
+import io.carillon.release.Version;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +62,7 @@ public sealed interface Startup {
             runs = line.action() == CommandLine.Action.RUN;
             return switch (line.action()) {
                 case HELP -> print(CommandLine.HELP, out);
-                case VERSION -> print("carillon " + Version.TEXT + "\n", out);
+                case VERSION -> print("carillon " + Version.WITH_COMMIT + "\n", out);
                 case PRINT_CONFIG -> print(read(line, reader).toYaml(), out);
                 case CHECK_SETTINGS -> {
                     check(reader.readSettings(line.file(), line.sets()).config(), out);

@@ -1,5 +1,6 @@
 package io.carillon.metrics;
 
+import io.carillon.release.Version;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -57,7 +58,9 @@ public final class PrometheusPage implements AutoCloseable {
                 .with(
                         Metric.Kind.GAUGE,
                         "build.info",
-                        "Always 1; the label is the running version",
+                        "commit",
+                        Version.COMMIT,
+                        "Always 1; the labels identify the running build",
                         one -> one);
     }
 

@@ -4,12 +4,13 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.Startup;
-import io.carillon.config.Version;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.logging.Logging;
 import io.carillon.logging.ProcessLines;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.init.InitCommand;
+import io.carillon.release.Version;
 import io.carillon.storage.StorageException;
 import java.nio.file.Path;
 import java.security.Security;
@@ -44,6 +45,10 @@ public final class Main {
         if (Security.getProperty(DNS_TTL) == null
                 && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(DNS_TTL, "1");
+        }
+        if (arguments.length > 0 && arguments[0].equals("init")) {
+            List<String> rest = List.of(arguments).subList(1, arguments.length);
+            exitAfterOutput(InitCommand.run(rest, System.out, System.err));
         }
         ReloadSignal hangup = new ReloadSignal();
         ConfigReader reader = ConfigReader.ofProcess();
@@ -115,7 +120,10 @@ public final class Main {
         // Java would write it to standard error, in text.
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, e) -> process.fail("Exception in thread \"" + thread.getName() + "\"", e));
-        LOG.info("carillon {} is starting as node {}", Version.TEXT, config.get(NodeKeys.NAME));
+        LOG.info(
+                "carillon {} is starting as node {}",
+                Version.WITH_COMMIT,
+                config.get(NodeKeys.NAME));
         SecretFiles.open(config)
                 .forEach(
                         file ->

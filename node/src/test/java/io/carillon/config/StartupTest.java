@@ -101,7 +101,9 @@ final class StartupTest {
     @Test
     void printsVersionAndHelp() {
         assertEquals(new Startup.Exit(0), start("--version"));
-        assertTrue(text(out).matches("carillon \\d+\\.\\d+\\.\\d+(-SNAPSHOT)?\n"), text(out));
+        assertTrue(
+                text(out).matches("carillon \\d+\\.\\d+\\.\\d+(-\\w+)? \\(commit \\S+\\)\n"),
+                text(out));
         out.reset();
         assertEquals(new Startup.Exit(0), start("--version", "--check", "--help"));
         assertEquals(CommandLine.HELP, text(out));

@@ -11,7 +11,6 @@ import com.google.gson.JsonPrimitive;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintCommand;
 import com.marcnuri.helm.LintResult;
-import io.carillon.config.Version;
 import io.carillon.testing.Release;
 import io.carillon.testing.WithOwnNodes;
 import io.kubernetes.client.openapi.models.V1Service;
@@ -85,11 +84,6 @@ final class ChartIT {
 
         assertFalse(result.isFailed(), result.getMessages().toString());
         assertEquals(List.of("[INFO] Chart.yaml: icon is recommended"), result.getMessages());
-    }
-
-    @Test
-    void belongsToThisRelease() throws IOException {
-        assertEquals(Version.TEXT, read("Chart.yaml").get("appVersion"));
     }
 
     @Test

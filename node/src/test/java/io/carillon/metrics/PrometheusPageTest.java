@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.release.Version;
 import io.carillon.timing.Durations;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -34,7 +35,9 @@ final class PrometheusPageTest {
                     "carillon_bytes_total{direction=\"sent\",node=\"node-1\"} 8.0",
                     "# HELP carillon_sessions Durable (persistent) sessions, connected or offline",
                     "carillon_sessions{node=\"node-1\"} 3.0",
-                    "carillon_build_info{node=\"node-1\",version=\"1.2.3\"} 1");
+                    "carillon_build_info{commit=\""
+                            + Version.COMMIT
+                            + "\",node=\"node-1\",version=\"1.2.3\"} 1");
             assertTrue(lines.stream().anyMatch(line -> line.startsWith("jvm_memory_used_bytes{")));
             assertFalse(page.text().contains("carillon_wills"));
             // Its parts are shown.

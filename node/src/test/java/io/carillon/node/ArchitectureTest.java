@@ -240,6 +240,7 @@ final class ArchitectureTest {
                                                     resideInAnyPackage(
                                                             "io.carillon.api..",
                                                             "io.carillon.pem..",
+                                                            "io.carillon.release..",
                                                             "io.carillon.timing..",
                                                             "io.carillon.text.."))));
 

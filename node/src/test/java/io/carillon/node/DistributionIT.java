@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.carillon.release.Version;
 import io.carillon.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,6 +147,17 @@ final class DistributionIT {
 
         assertEquals(0, outcome.status, outcome.output);
         assertTrue(outcome.output.contains("version \"25"), outcome.output);
+    }
+
+    @Test
+    void bothProgramsReportTheVersionOfThePomAndTheCommit() throws Exception {
+        for (String program : List.of("carillon", "carillonctl")) {
+            Outcome outcome = launch(LAUNCHER.resolveSibling(program), Map.of(), "--version");
+
+            assertEquals(
+                    "%s %s (commit %s)".formatted(program, VersionTest.declared(), Version.COMMIT),
+                    outcome.output.strip());
+        }
     }
 
     /** In that mode Java refuses to start without a cache that fits. */

@@ -63,14 +63,16 @@ final class ReleasedMetricsTest {
                         "%s{%s}: %s"
                                 .formatted(
                                         name,
-                                        name.startsWith("carillon_") ? labels : ofAny(labels),
+                                        name.matches("carillon_(?!build_info).*")
+                                                ? labels
+                                                : ofAny(labels),
                                         type));
             }
         }
         return series;
     }
 
-    /** What labels of Java's own series say depends on the Java and its options. */
+    /** Hides label values that depend on the build, or on the JVM and its options. */
     private static String ofAny(String labels) {
         return labels.replaceAll("\"[^\"]*\"", "\"" + ANY + "\"");
     }

@@ -1,6 +1,5 @@
 package io.carillon.node.telemetry;
 
-import io.carillon.config.Version;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.SysTopics;
@@ -9,6 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.RetainedRow;
+import io.carillon.release.Version;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.RetainedPage;

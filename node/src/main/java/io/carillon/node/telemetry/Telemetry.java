@@ -1,7 +1,6 @@
 package io.carillon.node.telemetry;
 
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.Version;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.loop.AnyThread;
@@ -12,6 +11,7 @@ import io.carillon.metrics.Readiness;
 import io.carillon.metrics.Table;
 import io.carillon.net.http.HttpEndpoint;
 import io.carillon.node.deployment.StartException;
+import io.carillon.release.Version;
 import io.carillon.storage.Store;
 import java.io.IOException;
 import java.net.InetSocketAddress;

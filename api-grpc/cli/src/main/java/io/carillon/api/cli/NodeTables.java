@@ -56,6 +56,7 @@ final class NodeTables {
                 .add("Warnings", String.join("; ", node.getWarningsList()))
                 .add("Zone", node.getZone())
                 .add("Version", node.getVersion())
+                .add("Commit", node.getCommit())
                 .add("Started", Texts.time(node.getStarted()))
                 .add("Listeners", listeners(node, ", "))
                 .add("Connections", node.getConnections())

@@ -1,12 +1,12 @@
 package io.carillon.api.cli;
 
+import io.carillon.release.Version;
 import picocli.CommandLine.IVersionProvider;
 
-/** The release, as the jar knows it. */
+/** The output of {@code --version}. */
 final class ReleaseVersion implements IVersionProvider {
     @Override
     public String[] getVersion() {
-        String version = ReleaseVersion.class.getPackage().getImplementationVersion();
-        return new String[] {"carillonctl " + (version == null ? "(development build)" : version)};
+        return new String[] {"carillonctl " + Version.WITH_COMMIT};
     }
 }

@@ -1,0 +1,79 @@
+package io.carillon.node.init;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The commands that start the broker, add a device and connect it.
+ *
+ * @param service the service's configuration directory, if the files are for it
+ * @param ca the generated CA certificate
+ */
+record NextSteps(
+        Path bin, Optional<Path> service, Path config, Optional<Path> ca, HostName host, int port) {
+    String text() {
+        return String.join("\n", start(), addDevice(), connect());
+    }
+
+    private String start() {
+        String carillon = quote(bin.resolve("carillon")) + " --config " + quote(config);
+        if (service.isEmpty()) {
+            return "1. Stop any running broker, and start this one in another terminal:\n    "
+                    + carillon
+                    + "\n";
+        }
+        Path active = service.get().resolve(config.getFileName());
+        String move =
+                "    sudo mv --backup=numbered %s %s &&\n".formatted(quote(config), quote(active));
+        return """
+               1. Switch the service to this configuration. If you have edited %s, merge the two instead.
+                   sudo -u carillon %s --check &&
+               %s    sudo systemctl restart carillon
+               """
+                .formatted(active, carillon, active.equals(config) ? "" : move);
+    }
+
+    private String addDevice() {
+        String sudo = service.isPresent() ? "sudo " : "";
+        return """
+               2. Add a device, and collect its files:
+                   mkdir -m 700 device-1 &&
+               %s    %s user add device-1 --generate > device-1/secret
+               """
+                .formatted(
+                        ca.map(
+                                        file ->
+                                                "    "
+                                                        + sudo
+                                                        + "cat "
+                                                        + quote(file)
+                                                        + " > device-1/ca.pem &&\n")
+                                .orElse(""),
+                        sudo + quote(bin.resolve("carillonctl")));
+    }
+
+    private String connect() {
+        String options =
+                "-h %s -p %s %s -u device-1 -P \"$(cat device-1/secret)\" -t devices/device-1/status"
+                        .formatted(
+                                host.text(),
+                                port,
+                                ca.isPresent()
+                                        ? "--cafile device-1/ca.pem"
+                                        : "--capath /etc/ssl/certs");
+        return """
+               3. Open TCP port %s in the firewall, copy the directory device-1 to the device, and run there:
+                   mosquitto_pub %s -q 1 -r -m online
+                   mosquitto_sub %s -C 1
+               """
+                        .formatted(port, options, options)
+                + (ca.isPresent()
+                        ? ""
+                        : "   If your CA is private, use --cafile with its certificate instead of --capath.\n");
+    }
+
+    private static String quote(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,71 @@
+package io.carillon.node.init;
+
+import io.carillon.pem.GeneratedCertificates;
+import io.carillon.pem.KeyPassword;
+import io.carillon.pem.PemException;
+import io.carillon.pem.TlsIdentity;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The files of the TLS listener; {@code ca} is present if they are generated. */
+record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
+    /** The variable that the node reads, too. */
+    private static final String PASSWORD = "CARILLON_LISTENERS_TLS_TLS_PRIVATEKEYPASSWORD";
+
+    static ServerCertificate generate(List<HostName> hosts, NewFiles files, boolean service) {
+        GeneratedCertificates generated =
+                GeneratedCertificates.forHosts(hosts.stream().map(HostName::text).toList());
+        files.add("ca.key", NewFiles.PRIVATE, generated.caKey());
+        Path ca = files.add("ca.pem", NewFiles.PUBLIC, generated.ca());
+        return new ServerCertificate(
+                files.add("server.pem", NewFiles.PUBLIC, generated.certificate()),
+                files.add(
+                        "server.key", service ? NewFiles.GROUP : NewFiles.PRIVATE, generated.key()),
+                Optional.of(ca));
+    }
+
+    /** Uses the files in place, so that the node picks up their renewal. */
+    static ServerCertificate existing(
+            List<HostName> hosts, Path certificate, Path key, boolean service)
+            throws InitException {
+        if (service) {
+            requireVisibleToService(certificate);
+            requireVisibleToService(key);
+        }
+        KeyPassword password =
+                new KeyPassword(Optional.ofNullable(System.getenv(PASSWORD)), PASSWORD);
+        try {
+            X509Certificate leaf = TlsIdentity.read(certificate, key, password).chain().getFirst();
+            leaf.checkValidity();
+            for (HostName host : hosts) {
+                if (!host.isCoveredBy(leaf)) {
+                    throw new InitException(
+                            certificate
+                                    + " is not valid for "
+                                    + host.text()
+                                    + "; use one of its subject alternative names");
+                }
+            }
+        } catch (PemException e) {
+            throw new InitException(e.getMessage());
+        } catch (CertificateException e) {
+            throw new InitException(
+                    certificate + " is not valid now (" + e.getMessage() + "); renew it");
+        }
+        return new ServerCertificate(certificate, key, Optional.empty());
+    }
+
+    /** The systemd unit sets ProtectHome and PrivateTmp. */
+    private static void requireVisibleToService(Path file) throws InitException {
+        if (Stream.of("/home", "/root", "/tmp", "/var/tmp").anyMatch(file::startsWith)) {
+            throw new InitException(
+                    "the service cannot read home or temporary directories; move "
+                            + file
+                            + " to /etc/carillon");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.carillon.node;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.cluster.membership.Release;
+import io.carillon.generated.GeneratedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The version is set in the root POM, and generated into the files that cannot refer to it. */
+final class VersionTest {
+    static String declared() throws IOException {
+        return Files.readString(Path.of("../pom.xml")).split("</?revision>")[1];
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "helm/carillon/Chart.yaml, ^version:\\s",
+        "helm/carillon/Chart.yaml, ^appVersion:\\s",
+        "docker/Dockerfile, ^ARG VERSION=",
+        "node/docs/embedded.md, carillon-embedded</artifactId>\\s*<version>"
+    })
+    void copiesAreCurrent(String name, String prefix) throws IOException {
+        GeneratedFile file = GeneratedFile.of(getClass(), name);
+        Matcher version =
+                Pattern.compile("(?m)(?<prefix>" + prefix + ")[\\w.-]+")
+                        .matcher(Files.readString(file.path()));
+
+        assertTrue(version.find(), name);
+        file.assertText(version.replaceFirst("${prefix}" + declared()));
+    }
+
+    @Test
+    void hasReleaseNotes() throws IOException {
+        String heading = "## " + Release.parse(declared());
+
+        assertTrue(Files.readAllLines(Path.of("docs/release-notes.md")).contains(heading), heading);
+    }
+
+    /** Otherwise there is no rolling upgrade, or no rollback. */
+    @Test
+    void sharesAClusterWithThePreviousRelease() throws IOException {
+        Release previous = Release.parse("0.1.0-SNAPSHOT");
+        Release current = Release.parse(declared());
+
+        assertTrue(current.compareTo(previous) > 0);
+        assertTrue(previous.worksWith(current) && current.worksWith(previous));
+    }
+}
