@@ -17,6 +17,7 @@ import { login } from './pages/login.js';
 import { overview } from './pages/overview.js';
 import { revocations } from './pages/revocations.js';
 import { sinks } from './pages/sinks.js';
+import { streamHistory, streams } from './pages/streams.js';
 import { tokens } from './pages/tokens.js';
 import { topics } from './pages/topics.js';
 import { trace } from './pages/trace.js';
@@ -44,6 +45,9 @@ const PAGES = [
   { path: 'delayed', title: 'Delayed messages', open: delayed, below: 'topics' },
   { path: 'work-queues', title: 'Work queues', open: workQueues, below: 'topics' },
   { path: 'work-queue', title: 'Work queue', open: (view) => connector(view, 'WorkQueue'), below: 'topics' },
+  { path: 'streams', title: 'Streams', open: streams, below: 'topics' },
+  { path: 'stream', title: 'Stream', open: (view) => connector(view, 'Stream'), below: 'topics' },
+  { path: 'history', title: 'History', open: streamHistory, below: 'topics' },
   { path: 'explain', title: 'Explain', open: explain },
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },

@@ -1,4 +1,4 @@
-// Creates, edits and deletes a sink, bridge or work queue.
+// Creates, edits and deletes a sink, bridge, work queue or stream.
 /** @import { Connector, ConnectorKey } from 'carillon' */
 /** @import { View } from '../view.js' */
 
@@ -11,12 +11,13 @@ import { grouped } from '../parts/setting-labels.js';
 import { readSettings, settingAt, settingField } from '../parts/settings.js';
 import { html } from '../toolkit.js';
 
-/** @typedef {'Sink' | 'Bridge' | 'WorkQueue'} Kind */
+/** @typedef {'Sink' | 'Bridge' | 'WorkQueue' | 'Stream'} Kind */
 
 const KINDS = /** @type {const} */ ({
   Sink: { title: 'Sink', keys: 'sinkKeys', list: '#/sinks' },
   Bridge: { title: 'Bridge', keys: 'bridgeKeys', list: '#/sinks' },
   WorkQueue: { title: 'Work queue', keys: 'workQueueKeys', list: '#/work-queues' },
+  Stream: { title: 'Stream', keys: 'streamKeys', list: '#/streams' },
 });
 const TARGETS = { PostgreSQL: 'postgres', Kafka: 'kafka', HTTP: 'http' };
 
@@ -74,7 +75,7 @@ function editor(view, kind, keys, stored) {
     ask(
       'Delete',
       html`Permanently delete ${name(stored?.name ?? '')}?`,
-      [checkbox('Also discard queued messages and dead letters', 'force')],
+      [checkbox(`Also discard ${kind === 'Stream' ? 'stored messages' : 'queued messages and dead letters'}`, 'force')],
       async (get) => {
         await call(`ConnectorService/Delete${kind}`, {
           name: stored?.name,
@@ -92,17 +93,17 @@ function editor(view, kind, keys, stored) {
   const applies = (key) => !Object.values(TARGETS).some((each) => each !== target && key.path.startsWith(`${each}.`));
   // Hidden fields and groups keep their places, so that changing the target keeps the other input.
   const groups = () =>
-    grouped(keys).map((group) =>
+    grouped(keys, kind).map((group) =>
       group.keys.some(applies)
         ? html`<details class="group" ?open=${group.open || group.keys.some((key) => isSet(key.path))}>
             <summary>${group.title}</summary>
-            <div class="settings">${group.keys.map((key) => (applies(key) ? settingField(key, stored?.config) : ''))}</div>
+            <div class="settings">${group.keys.map((key) => (applies(key) ? settingField(key, stored?.config, group.labels[key.path]) : ''))}</div>
           </details>`
         : '',
     );
   const buttons = row(
     html`<button class="primary">Save</button>`,
-    kind === 'WorkQueue'
+    kind === 'WorkQueue' || kind === 'Stream'
       ? ''
       : view.button('Test', `ConnectorService/Check${kind}`, async () => testConnector(kind, draft())),
     stored && view.button('Delete', `ConnectorService/Delete${kind}`, remove),

@@ -23,6 +23,7 @@ export function topics(view) {
     'Topics',
     html`<a href="#/delayed">Delayed messages</a>`,
     html`<a href="#/work-queues">Work queues</a>`,
+    html`<a href="#/streams">Streams</a>`,
   );
   view.show(() => html`${title}${parts.map((part) => part())}`);
 }

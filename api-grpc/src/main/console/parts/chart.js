@@ -1,15 +1,79 @@
-// A chart of the last 15 minutes.
+// Line charts over time.
 import { Plot } from '../toolkit.js';
 import { brief } from './format.js';
 
 /** A node that has just started has less. */
 const SECONDS_MIN = 180;
 const HEIGHT = 190;
+const TICK = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 6 });
 
 /** All have enough contrast on both a light and a dark page; dashes tell them apart without colour. */
 const STROKES = [{ stroke: '#2f81d6' }, { stroke: '#c47b0a', dash: [7, 4] }, { stroke: '#e0493e', dash: [2, 3] }];
 const AXIS = { stroke: '#7a828e', grid: { stroke: '#7a828e33', width: 1 }, ticks: { show: false } };
 
+/**
+ * @param {InstanceType<typeof Plot>} plot
+ * @param {HTMLElement} element
+ * @param {AbortSignal} closed
+ */
+function mount(plot, element, closed) {
+  element.className = 'chart';
+  element.setAttribute('role', 'img');
+  element.setAttribute('aria-label', 'no data yet');
+  const sizes = new ResizeObserver(() =>
+    requestAnimationFrame(() => plot.setSize({ width: element.clientWidth, height: HEIGHT })),
+  );
+  sizes.observe(element);
+  closed.addEventListener('abort', () => {
+    sizes.disconnect();
+    plot.destroy();
+  });
+}
+
+/** One line of any numbers over any time. */
+export class ValueChart {
+  element = document.createElement('div');
+  #plot;
+  /** @type {unknown} */
+  #shown;
+
+  /** @param {AbortSignal} closed */
+  constructor(closed) {
+    this.#plot = new Plot(
+      {
+        width: 280,
+        height: HEIGHT,
+        cursor: { y: false },
+        scales: { x: { range: (_, first, last) => (last - first < 2 ? [first - 1, last + 1] : [first, last]) } },
+        axes: [
+          { ...AXIS, space: 90 },
+          { ...AXIS, size: 70, values: (_, ticks) => ticks.map((each) => TICK.format(each)) },
+        ],
+        series: [
+          { label: 'time', value: '{YYYY}-{MM}-{DD} {HH}:{mm}:{ss}' },
+          { label: 'value', width: 2, value: (_, value) => value ?? '–', ...STROKES[0] },
+        ],
+      },
+      [[], []],
+      this.element,
+    );
+    mount(this.#plot, this.element, closed);
+  }
+
+  /**
+   * @param {string} label
+   * @param {[seconds: number[], values: number[]]} points
+   */
+  set(label, points) {
+    if (points === this.#shown) return; // keeps the zoom
+    this.#shown = points;
+    this.#plot.setData(points);
+    const [, values] = points;
+    this.element.ariaLabel = `${label}: last ${values.at(-1)}, from ${Math.min(...values)} to ${Math.max(...values)}`;
+  }
+}
+
+/** Rates and counts of the last 15 minutes. */
 export class Chart {
   element = document.createElement('div');
   #labels;
@@ -49,17 +113,7 @@ export class Chart {
       [[], ...labels.map(() => [])],
       this.element,
     );
-    this.element.className = 'chart';
-    this.element.setAttribute('role', 'img');
-    this.element.setAttribute('aria-label', 'no data yet');
-    const sizes = new ResizeObserver(() =>
-      requestAnimationFrame(() => this.#plot.setSize({ width: this.element.clientWidth, height: HEIGHT })),
-    );
-    sizes.observe(this.element);
-    closed.addEventListener('abort', () => {
-      sizes.disconnect();
-      this.#plot.destroy();
-    });
+    mount(this.#plot, this.element, closed);
   }
 
   /**

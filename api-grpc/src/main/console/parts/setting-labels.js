@@ -1,4 +1,4 @@
-// Labels and groups for the keys of sinks, bridges and work queues, in the order of the form.
+// Labels and groups for the keys of sinks, bridges, work queues and streams, in the order of the form.
 /** @import { ConnectorKey } from 'carillon' */
 
 /** @type {{ title: string, open?: boolean, labels: Record<string, string> }[]} */
@@ -109,6 +109,16 @@ const GROUPS = [
   },
 ];
 
+/** @type {typeof GROUPS} */
+const STREAM_GROUPS = [
+  { title: 'Messages', open: true, labels: { filter: 'Topic filter', partitions: 'Partitions' } },
+  {
+    title: 'Retention',
+    open: true,
+    labels: { maxAge: 'Maximum age', maxBytes: 'Maximum size', maxMessagesPerTopic: 'Messages per topic' },
+  },
+];
+
 /** @type {Record<string, string>} */
 const LABELS = Object.assign({}, ...GROUPS.map((each) => each.labels));
 
@@ -123,12 +133,16 @@ export const labelOf = (path) =>
     .toLowerCase()
     .replace(/^./, (first) => first.toUpperCase());
 
-/** @param {ConnectorKey[]} keys */
-export const grouped = (keys) => [
-  ...GROUPS.map(({ title, open, labels }) => ({
-    title,
-    open,
-    keys: Object.keys(labels).flatMap((path) => keys.filter((key) => key.path === path)),
-  })),
-  { title: 'Other settings', open: false, keys: keys.filter((key) => !LABELS[key.path]) },
-];
+/**
+ * @param {ConnectorKey[]} keys
+ * @param {string} kind
+ */
+export function grouped(keys, kind) {
+  const groups = kind === 'Stream' ? STREAM_GROUPS : GROUPS;
+  const others = keys.filter((key) => !groups.some(({ labels }) => labels[key.path]));
+  const labels = Object.fromEntries(others.map(({ path }) => [path, labelOf(path)]));
+  return [...groups, { title: 'Other settings', open: false, labels }].map((group) => ({
+    ...group,
+    keys: Object.keys(group.labels).flatMap((path) => keys.filter((key) => key.path === path)),
+  }));
+}

@@ -29,9 +29,8 @@ function toText(value) {
  * @param {ConnectorKey} key
  * @param {unknown} config
  */
-export function settingField(key, config) {
+export function settingField(key, config, label = labelOf(key.path)) {
   const { path, shape } = key;
-  const label = labelOf(path);
   const value = toText(settingAt(config, path));
   const example = shape === 'LIST' || shape === 'MAP' ? key.example.replaceAll(', ', '\n') : key.example;
   const hint = key.defaultValue ? `default: ${key.defaultValue}` : key.secret ? '' : `e.g. ${example}`;

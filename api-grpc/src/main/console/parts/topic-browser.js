@@ -8,6 +8,7 @@ import { html } from '../toolkit.js';
 import { ask } from './dialog.js';
 import { bytes, clientLink, clock, count, expiry, name, visible } from './format.js';
 import { button, field, form } from './forms.js';
+import { MessageHistory } from './history.js';
 import { facts, row, section } from './layout.js';
 import { LiveTopics } from './live-topics.js';
 import { Payloads } from './payload.js';
@@ -17,6 +18,7 @@ import { TopicLevel } from './topic-tree.js';
 export function topicBrowser(view) {
   const payloads = new Payloads(() => view.draw());
   const live = new LiveTopics(view);
+  const history = new MessageHistory(view);
   const tree = { view, live, selected: '', select };
   const root = new TopicLevel(tree);
   let shown = root;
@@ -30,7 +32,7 @@ export function topicBrowser(view) {
   function select(topic) {
     tree.selected = topic;
     retained = null;
-    view.act(loadSelected);
+    view.act(() => Promise.all([loadSelected(), history.openTopic(topic)]));
     view.element.querySelector('.browser')?.scrollIntoView({ block: 'nearest' });
   }
   async function loadSelected() {
@@ -104,5 +106,6 @@ export function topicBrowser(view) {
   reload();
   view.poll(3000, loadSelected);
   return () => html`<section class="columns"><div>${search}</div>${live.controls()}</section>
-    <div class="columns browser">${section('Topic tree', shown.render())}${section('Message', details(tree.selected))}</div>`;
+    <div class="columns browser">${section('Topic tree', shown.render())}${section('Message', details(tree.selected))}</div>
+    ${history.render()}`;
 }

@@ -449,7 +449,7 @@ autoSubscribe:
 # The publisher and arrival time as user properties. Set the same on all nodes.
 provenance:
   # Topic filters whose messages get the user properties carillon-user, carillon-client-id and carillon-time
-  #filters: devices/+/data
+  #filters: devices/+/data # example
 
 # Delayed publish.
 delayed:
@@ -498,20 +498,6 @@ streams:
   #telemetry:
     # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
     #filter: dev/+/data # example
-    # Retention time of a message
-    #maxAge: 7d
-    # Size of the stream, without replicas, above which its oldest messages are deleted
-    #maxBytes: 1GiB
-    # Keep only the last so many messages of each topic; 0 for no limit
-    #maxMessagesPerTopic: 0
-    # Logs over which the topics are spread; cannot be changed later
-    #partitions: 16
-
-# Message history for replay and queries, by name. Set the same on all nodes.
-streams:
-  #telemetry:
-    # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
-    #filter: dev/+/data
     # Retention time of a message
     #maxAge: 7d
     # Size of the stream, without replicas, above which its oldest messages are deleted

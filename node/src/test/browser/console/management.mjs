@@ -223,6 +223,42 @@ export function managementTests(plant, open) {
     await sees(tab, 'Work queue deleted.');
   });
 
+  test('a stream is created, charted, erased and deleted', async () => {
+    const tab = await open('streams');
+    await follow(tab, 'Add stream');
+    await fill(tab, { Name: 'weather', 'Topic filter': 'outside/#', 'Maximum size': '2MiB' });
+    await press(tab, 'Save');
+    await sees(rowOf(tab, 'weather'), 'of 2.0 MiB');
+    for (const text of ['-3.5', MARKUP, JSON.stringify({ [MARKUP]: { n: 9 } }), '4']) {
+      await plant.call('MessageService/Publish', { topic: 'outside', payload: btoa(text), qos: 1, retain: true });
+    }
+    await follow(tab, 'Topics');
+    await part(tab, 'Topic tree')
+      .getByRole('button', { name: /^outside/ })
+      .click();
+    await tab.getByRole('img', { name: 'value: last 4, from -3.5 to 4' }).waitFor();
+    await tab.getByRole('combobox', { name: 'Chart' }).selectOption({ index: 1 });
+    await tab.getByRole('img', { name: `${MARKUP}.n: last 9` }).waitFor();
+    await assertAccessible(tab);
+    await plant.call('MessageService/Publish', { topic: 'outside', qos: 1, retain: true });
+
+    const reader = await open('history?stream=weather', { role: 'read' });
+    await follow(reader.getByRole('row').last(), 'outside');
+    await sees(part(reader, 'History'), '4 B');
+
+    await follow(tab, 'Streams');
+    await press(rowOf(tab, 'weather'), 'Erase');
+    await fill(tab, { 'Topic filter': 'outside' });
+    await press(tab, 'Count');
+    await sees(tab, 'Matching messages: 5');
+    await confirm(tab, 'Erase');
+    await sees(tab, 'Messages erased: 5');
+    await follow(tab, 'weather');
+    await press(tab, 'Delete');
+    await confirm(tab, 'Delete');
+    await sees(tab, 'Stream deleted.');
+  });
+
   test('a sink is edited without losing its secret; a bridge is created, paused and deleted', async () => {
     const tab = await open('sink');
     await fill(tab, {

@@ -93,6 +93,11 @@ function managementRequests(plant) {
     ...connector('Sink', 'sinks', sinkOf(plant)),
     ...connector('Bridge', 'bridges', bridgeOf(plant)),
     ...connector('WorkQueue', 'work_queues', { filter: 'unused' }),
+    ...connector('Stream', 'streams', { filter: 'unused' }),
+    get_streams_name_messages: { name: 'api' },
+    delete_streams_name_messages: { name: 'api', filter: '#', dryRun: true },
+    StreamService_ReadStream: { name: 'api' },
+    StreamService_EraseStream: { name: 'api', filter: '#' },
     post_tokens: { name: 'rest', role: 'read' },
     put_tokens_name: { name: 'rest', role: 'operate' },
     delete_tokens_name: { name: 'rest' },
@@ -144,6 +149,8 @@ export async function checkDocument(plant) {
   await plant.call('ConnectorService/PutSink', { name: 'kept', config: sinkOf(plant) });
   await plant.call('ConnectorService/PutBridge', { name: 'kept', config: bridgeOf(plant) });
   await plant.call('ConnectorService/PutWorkQueue', { name: 'kept', config: { filter: 'unused' } });
+  await plant.call('ConnectorService/PutStream', { name: 'kept', config: { filter: 'unused' } });
+  await plant.call('ConnectorService/PutStream', { name: 'api', config: { filter: 'api/a' } });
 
   for (const operation of ['delete_delayed_id', 'DelayedService_CancelDelayed']) {
     await plant.call('MessageService/Publish', { topic: '$delayed/3600/api/later', qos: 1 });

@@ -154,3 +154,19 @@ rows:
         queries:
           pending: sum(carillon_delayed_messages{$on})
           outbox: sum(carillon_outbox_messages{$on})
+  - title: Streams
+    panels:
+      - timeseries: Stream size
+        help: Size of each stream without replicas, as maxBytes counts it.
+        unit: bytes
+        queries:
+          "{{stream}}": sum by (stream) (carillon_stream_bytes{$on})
+      - timeseries: Stream messages
+        help: Messages within the retention of each stream.
+        queries:
+          "{{stream}}": sum by (stream) (carillon_stream_messages{$on})
+      - timeseries: Stream history
+        help: Age of each stream's oldest message. It stays below maxAge if another limit applies first.
+        unit: s
+        queries:
+          "{{stream}}": max by (stream) (carillon_stream_oldest_age_seconds{$on})

@@ -16,6 +16,7 @@ import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.client.ServerSubscriptions;
 import io.carillon.admin.connector.ConnectorService;
 import io.carillon.admin.connector.ConnectorSteps;
+import io.carillon.admin.connector.StreamSteps;
 import io.carillon.admin.connector.WorkQueueSteps;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
@@ -33,6 +34,7 @@ import io.carillon.admin.message.Publishing;
 import io.carillon.admin.message.UserPublishing;
 import io.carillon.admin.rebalance.RebalanceService;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.stream.StreamService;
 import io.carillon.admin.token.FileUserTokens;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.admin.token.TokenService;
@@ -270,6 +272,9 @@ record AdminApi(
                         changes.store(),
                         core.time(),
                         core.access().passwords().global()::isInFile));
+        services.add(
+                new StreamService(
+                        core.shards().features().streams(), core.connectors(), nodes, core.time()));
         services.add(new BanService(core.bans(), nodes));
         services.add(
                 new BackupService(
@@ -369,7 +374,8 @@ record AdminApi(
                         sinks,
                         bridges,
                         new SinkQueues(shards),
-                        new WorkQueueSteps(core.connectors().workQueues(), shards))
+                        new WorkQueueSteps(core.connectors().workQueues(), shards),
+                        new StreamSteps(core.connectors().streams(), shards, core.time()))
                 .register(handlers);
         new SinkAnswers(
                         name(),
@@ -379,6 +385,7 @@ record AdminApi(
                         core.time())
                 .register(handlers);
 
+        StreamService.register(handlers, shards);
         BanService.register(handlers, core.bans());
         handlers.on(FinalizeUpgradeRequest.class, new UpgradeFinalizer(core.metadata())::run);
         var expiryMax = config.get(MqttKeys.SESSION_EXPIRY_MAX);

@@ -52,6 +52,7 @@ import io.carillon.node.telemetry.LoopWatch;
 import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
+import io.carillon.node.telemetry.StreamMetrics;
 import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
 import io.carillon.node.telemetry.WorkQueueMetrics;
@@ -246,6 +247,8 @@ public final class Broker implements AutoCloseable {
                             List.of(
                                     StoreMetrics.borrowers(
                                             core.shards().diskSpace().budget()::borrowers),
+                                    StreamMetrics.table(
+                                            core.shards().features().streams(), core.time()),
                                     WorkQueueMetrics.table(
                                             () -> Map.copyOf(core.shardMetrics().workQueues))))
                     .show(deployment.tables());

@@ -20,11 +20,13 @@ import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
+import io.carillon.node.telemetry.StreamMetrics;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -91,6 +93,9 @@ final class MetricsPage {
                 ProviderMetrics.tables(() -> Map.of(ANY, new ProviderStatus(null, Duration.ZERO))));
         tables.add(SinkMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.add(StoreMetrics.borrowers(() -> Collections.singletonMap(ANY, null)));
+        tables.add(
+                StreamMetrics.table(
+                        () -> Collections.singletonMap(ANY, null), InstantSource.system()));
         tables.add(WorkQueueMetrics.table(() -> Collections.singletonMap(ANY, null)));
         return tables;
     }

@@ -30,9 +30,11 @@ import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.OwnerServiceGrpc;
+import io.carillon.api.v1.ReadStreamRequest;
 import io.carillon.api.v1.RebalanceServiceGrpc;
 import io.carillon.api.v1.RevocationServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
+import io.carillon.api.v1.StreamServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.api.v1.TopicServiceGrpc;
 import io.carillon.api.v1.TraceRequest;
@@ -98,6 +100,9 @@ public final class Permissions {
                 ConnectorServiceGrpc.getGetSinkMethod(),
                 ConnectorServiceGrpc.getGetBridgeMethod(),
                 ConnectorServiceGrpc.getGetWorkQueueMethod(),
+                ConnectorServiceGrpc.getGetStreamMethod(),
+                StreamServiceGrpc.getListStreamsMethod(),
+                StreamServiceGrpc.getReadStreamMethod(),
                 SinkServiceGrpc.getGetSinkSchemaMethod(),
                 SinkServiceGrpc.getListDeadLettersMethod(),
                 DeadLetterServiceGrpc.getListDeadLettersMethod(),
@@ -155,6 +160,10 @@ public final class Permissions {
                 ConnectorServiceGrpc.getPutWorkQueueMethod(),
                 ConnectorServiceGrpc.getPatchWorkQueueMethod(),
                 ConnectorServiceGrpc.getDeleteWorkQueueMethod(),
+                ConnectorServiceGrpc.getPutStreamMethod(),
+                ConnectorServiceGrpc.getPatchStreamMethod(),
+                ConnectorServiceGrpc.getDeleteStreamMethod(),
+                StreamServiceGrpc.getEraseStreamMethod(),
                 TokenServiceGrpc.getListTokensMethod(),
                 TokenServiceGrpc.getCreateTokenMethod(),
                 TokenServiceGrpc.getPutTokenMethod(),
@@ -206,6 +215,7 @@ public final class Permissions {
                     case ListQueueRequest queue -> queue.getPayloads();
                     case ListDeadLettersRequest letters -> letters.getPayloads();
                     case ListRetainedRequest retained -> retained.getPayloads();
+                    case ReadStreamRequest query -> query.getPayloads() || !query.hasPayloads();
                     case BrowseTopicsRequest topics -> topics.getPayloads();
                     case WatchTopicsRequest topics -> topics.getPayloads();
                     case ListUsersRequest users -> users.getWithHashes();

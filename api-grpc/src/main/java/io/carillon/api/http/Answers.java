@@ -6,6 +6,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.v1.ListRetainedResponse;
 import io.carillon.api.v1.PublishBatchResponse;
+import io.carillon.api.v1.ReadStreamRequest;
+import io.carillon.api.v1.ReadStreamResponse;
 import io.carillon.api.web.Responses;
 import io.grpc.Status;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -30,7 +32,8 @@ final class Answers {
 
     private Answers() {}
 
-    static void write(Route route, LocalCall call, Exchange exchange) throws IOException, Problem {
+    static void write(Route route, Message request, LocalCall call, Exchange exchange)
+            throws IOException, Problem {
         // Until the first answer a failure can still be the status.
         Optional<Message> first = Optional.empty();
         while (first.isEmpty() && !call.isOver()) {
@@ -43,6 +46,11 @@ final class Answers {
                     retained(
                             (ListRetainedResponse) first.orElseThrow(),
                             exchange.request().headers()));
+        } else if (request instanceof ReadStreamRequest query
+                && first.orElseThrow() instanceof ReadStreamResponse page) {
+            Optional<FullHttpResponse> lines =
+                    StreamPages.response(query, page, exchange.request().headers());
+            exchange.answer(lines.isPresent() ? lines.get() : json(page));
         } else {
             exchange.answer(json(first.orElseThrow()));
         }

@@ -1,5 +1,6 @@
 package io.carillon.api.http;
 
+import com.google.protobuf.Message;
 import io.carillon.api.ChangeHeader;
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.api.access.Login;
@@ -161,15 +162,16 @@ final class HttpApi {
                         Status.Code.UNAVAILABLE,
                         "too many large requests are in flight on this node; try again");
             }
+            Message request;
             try {
-                call.ask(
-                        Requests.read(
-                                route, url, headers, exchange.body(bytes), call.newRequest()));
+                request =
+                        Requests.read(route, url, headers, exchange.body(bytes), call.newRequest());
+                call.ask(request);
             } finally {
                 bodies.release(bytes);
             }
             try {
-                Answers.write(route, call, exchange);
+                Answers.write(route, request, call, exchange);
             } catch (Problem e) {
                 exchange.answer(e.response()); // the service has audited the call
             }

@@ -41,6 +41,7 @@ final class Requests {
         boolean hasScope =
                 route.verb().equals(HttpMethod.PUT) && request instanceof PutAclRequest.Builder;
         requireValues(route, url);
+        requireEncodedPlus(route, url);
         if (route.form() != Form.QUERY && !takesBoth && !hasScope && !url.query().isEmpty()) {
             throw Problem.invalid(
                     "this route takes no query"
@@ -110,6 +111,18 @@ final class Requests {
             if (!MAY_BE_EMPTY.contains(name)) {
                 throw Problem.invalid(
                         "the parameter " + name + " is empty; give it a value or omit it");
+            }
+        }
+    }
+
+    /** A + in a query is a space, so an erasure would succeed and match nothing. */
+    private static void requireEncodedPlus(Route route, Url url) throws Problem {
+        for (Map.Entry<String, String> each : url.query()) {
+            if (route.call().startsWith("StreamService/")
+                    && each.getKey().equals("filter")
+                    && ("/" + each.getValue() + "/").contains("/ /")) {
+                throw Problem.invalid(
+                        "a level of the filter is a space; write + as %2B and # as %23");
             }
         }
     }

@@ -26,6 +26,7 @@ import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.ConnectorKind;
@@ -39,11 +40,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The gRPC service for the definitions of sinks, bridges and work queues. */
+/** The gRPC service for the definitions of sinks, bridges, work queues and streams. */
 public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServiceImplBase {
     private final DefinitionEditor<SinkConfig> sinks;
     private final DefinitionEditor<BridgeConfig> bridges;
     private final DefinitionEditor<WorkQueueConfig> workQueues;
+    private final DefinitionEditor<StreamConfig> streams;
     private final Bridges running;
     private final MetadataStore store;
     private final NodeFanOut nodes;
@@ -60,6 +62,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
         this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes);
         this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes);
         this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes);
+        this.streams = new DefinitionEditor<>(connectors.streams(), store, nodes);
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;
@@ -70,6 +73,8 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
         history.register(
                 new DefinitionResource(
                         Section.WORK_QUEUES, connectors.workQueues(), workQueues, store));
+        history.register(
+                new DefinitionResource(Section.STREAMS, connectors.streams(), streams, store));
     }
 
     @Override
@@ -82,6 +87,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                                 .addAllSinks(sinks.list())
                                 .addAllBridges(bridges.list())
                                 .addAllWorkQueues(workQueues.list())
+                                .addAllStreams(streams.list())
                                 .build());
     }
 
@@ -95,6 +101,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                                 .addAllSinkKeys(sinks.keys())
                                 .addAllBridgeKeys(bridges.keys())
                                 .addAllWorkQueueKeys(workQueues.keys())
+                                .addAllStreamKeys(streams.keys())
                                 .build());
     }
 
@@ -179,6 +186,27 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
     public void deleteWorkQueue(
             DeleteConnectorRequest request, StreamObserver<ConnectorChange> caller) {
         Reply.one(caller, () -> workQueues.delete(request, List.of()));
+    }
+
+    @Override
+    public void getStream(ConnectorName request, StreamObserver<Connector> caller) {
+        Reply.one(caller, () -> streams.get(request.getName()));
+    }
+
+    @Override
+    public void putStream(PutConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> streams.put(request, false));
+    }
+
+    @Override
+    public void patchStream(PutConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> streams.put(request, true));
+    }
+
+    @Override
+    public void deleteStream(
+            DeleteConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> streams.delete(request, List.of()));
     }
 
     private ConnectorChange setPaused(String name, boolean paused) throws Refused {

@@ -19,13 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** This node's part in a change of a sink, bridge or work queue. Calls block. */
+/** This node's part in a change of a sink, bridge, work queue or stream. Calls block. */
 public record ConnectorSteps(
         Connectors connectors,
         Sinks sinks,
         Bridges bridges,
         SinkQueues queues,
-        WorkQueueSteps workQueues) {
+        WorkQueueSteps workQueues,
+        StreamSteps streams) {
     /** Less than the requesting node waits. */
     private static final long APPLY_MILLIS_MAX = 4_000;
 
@@ -36,6 +37,9 @@ public record ConnectorSteps(
     private ConnectorQueues run(ConnectorStep step) throws Refused {
         if (step.getKind().equals(ConnectorKind.WORK_QUEUE.noun())) {
             return workQueues.run(step);
+        }
+        if (step.getKind().equals(ConnectorKind.STREAM.noun())) {
+            return streams.run(step);
         }
         String name = step.getName();
         boolean isSink = step.getKind().equals(ConnectorKind.SINK.noun());

@@ -11,6 +11,7 @@ import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.ConnectorKey;
 import io.carillon.api.v1.DeleteConnectorRequest;
 import io.carillon.api.v1.PutConnectorRequest;
+import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.KeyTable;
 import io.carillon.config.schema.Types;
@@ -25,6 +26,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.stream.StreamDeletions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,13 +110,21 @@ final class DefinitionEditor<C> {
                 changedKeys(stored == null ? Map.of() : stored.settings(), next.settings());
         ConnectorChange.Builder change =
                 ConnectorChange.newBuilder().setCreated(row.isEmpty()).addAllChangedKeys(changed);
-        if (stored != null) {
+        if (next.config() instanceof StreamConfig stream) {
+            change.addAllWarnings(
+                    StreamGuards.check(
+                            stored == null ? null : (StreamConfig) stored.config(),
+                            stream,
+                            queues));
+        } else if (stored != null) {
             change.addAllWarnings(BacklogWarnings.of(stored, next, queues));
         }
         if (request.getKeepBacklog() && change.getWarningsCount() > 0) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
-                    change.getWarnings(0) + "; let it drain, or update it without --keep-backlog");
+                    change.getWarnings(0)
+                            + (isStream() ? "; keep its retention" : "; let it drain")
+                            + ", or update it without --keep-backlog");
         }
         long revision = revision(row);
         boolean commits = !request.getDryRun() && !changed.isEmpty();
@@ -168,8 +178,11 @@ final class DefinitionEditor<C> {
         List<MetadataWrite> writes = new ArrayList<>();
         writes.add(MetadataWrite.delete(kind.table(), name).ifRevision(revision(row)));
         related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
+        if (!overridden && isStream()) {
+            writes.add(StreamDeletions.of(name));
+        }
         MetadataStore.Commit commit = MetadataCalls.await(store.commit(writes));
-        if (!overridden) {
+        if (!overridden && !isStream()) {
             rollout.deleteQueues(expected);
         }
         return ConnectorChange.newBuilder().addAllPendingNodes(commit.laggingNodes()).build();
@@ -199,8 +212,15 @@ final class DefinitionEditor<C> {
                     Types.quote(name)
                             + " is not a valid name; use up to 32 lower-case letters, digits and dashes, starting with a letter");
         }
-        MetadataCalls.require(store.features(), FeatureLevel.V2, "managing a " + kind.noun());
+        MetadataCalls.require(
+                store.features(),
+                isStream() ? FeatureLevel.V3 : FeatureLevel.V2,
+                "managing a " + kind.noun());
         return MetadataCalls.await(store.get(kind.table(), name));
+    }
+
+    private boolean isStream() {
+        return kind.equals(ConnectorKind.STREAM);
     }
 
     private static long revision(Optional<MetadataRow> row) {
@@ -254,6 +274,10 @@ final class DefinitionEditor<C> {
     }
 
     private void requireEmpty(String name, ConnectorQueues queues, int expected) throws Refused {
+        if (isStream()) {
+            StreamGuards.requireEmpty(name, queues);
+            return;
+        }
         if (queues.getMessages() > 0) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,

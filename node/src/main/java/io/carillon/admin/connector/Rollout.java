@@ -116,6 +116,10 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
             ConnectorQueues part = response.getConnectorQueues();
             sum.setReadOnly(sum.getReadOnly() || part.getReadOnly())
                     .setQueues(sum.getQueues() + part.getQueues())
+                    .setShards(Math.max(sum.getShards(), part.getShards()))
+                    .setBytes(sum.getBytes() + part.getBytes())
+                    .setOldestAgeMillis(
+                            Math.max(sum.getOldestAgeMillis(), part.getOldestAgeMillis()))
                     .setParallel(Math.max(sum.getParallel(), part.getParallel()))
                     .setMessages(sum.getMessages() + part.getMessages());
         }

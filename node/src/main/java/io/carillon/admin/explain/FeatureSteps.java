@@ -13,11 +13,19 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.outbox.PresenceEvent;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.TopicSets;
 
 /** Explains what the opt-in features do with a topic. */
 record FeatureSteps(ShardFeatures features, Steps steps) {
     void add(Topic topic) {
+        for (StreamSpec stream :
+                features.streams().matching(features.delayed().finalTopic(topic))) {
+            steps.passes(
+                    Check.FEATURE,
+                    "stream %s stores the message for readers of $stream/%s/%s"
+                            .formatted(stream.name(), stream.name(), stream.filter()));
+        }
         if (features.provenance().appliesTo(features.delayed().finalTopic(topic))) {
             steps.passes(
                     Check.FEATURE,

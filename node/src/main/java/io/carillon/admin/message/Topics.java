@@ -7,10 +7,10 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 
 /** Topics and filters as operators write them. */
-final class Topics {
+public final class Topics {
     private Topics() {}
 
-    static Topic topic(String name) throws Refused {
+    public static Topic topic(String name) throws Refused {
         try {
             return Topic.of(name);
         } catch (InvalidTopic e) {
@@ -19,7 +19,7 @@ final class Topics {
     }
 
     /** A filter of topics: of no shared subscription. */
-    static TopicFilter filter(String text) throws Refused {
+    public static TopicFilter filter(String text) throws Refused {
         TopicFilter filter;
         try {
             filter = TopicFilter.of(text);

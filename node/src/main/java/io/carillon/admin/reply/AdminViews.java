@@ -29,6 +29,22 @@ public final class AdminViews {
      */
     public static Message.Builder message(
             io.carillon.mqtt.packet.Message message, QoS qos, boolean retain, boolean payload) {
+        return message(
+                message, qos, retain, payload ? PAYLOAD_BYTES_MAX : 0, USER_PROPERTIES_BYTES_MAX);
+    }
+
+    /** The same without truncation, for a response that does not pass between nodes. */
+    public static Message.Builder wholeMessage(
+            io.carillon.mqtt.packet.Message message, QoS qos, boolean retain, boolean payload) {
+        return message(message, qos, retain, payload ? Integer.MAX_VALUE : 0, Integer.MAX_VALUE);
+    }
+
+    private static Message.Builder message(
+            io.carillon.mqtt.packet.Message message,
+            QoS qos,
+            boolean retain,
+            int payloadMax,
+            int propertiesMax) {
         byte[] bytes = message.payload();
         Message.Builder shown =
                 Message.newBuilder()
@@ -36,20 +52,19 @@ public final class AdminViews {
                         .setQos(qos.level())
                         .setRetain(retain)
                         .setPayloadBytes(bytes.length);
-        if (payload) {
-            shown.setPayload(
-                    ByteString.copyFrom(bytes, 0, Math.min(bytes.length, PAYLOAD_BYTES_MAX)));
+        if (payloadMax > 0) {
+            shown.setPayload(ByteString.copyFrom(bytes, 0, Math.min(bytes.length, payloadMax)));
         }
         if (message.expiresAtMillis() != io.carillon.mqtt.packet.Message.NEVER) {
             shown.setExpires(time(message.expiresAtMillis()));
         }
         if (!message.properties().isEmpty()) {
-            add(ForwardedProperties.of(message.properties()), shown);
+            add(ForwardedProperties.of(message.properties()), shown, propertiesMax);
         }
         return shown;
     }
 
-    private static void add(ForwardedProperties properties, Message.Builder shown) {
+    private static void add(ForwardedProperties properties, Message.Builder shown, int bytesMax) {
         if (properties.contentType() != null) {
             shown.setContentType(properties.contentType());
         }
@@ -62,7 +77,7 @@ public final class AdminViews {
         int bytes = 0;
         for (UserProperties.Pair pair : properties.users().pairs()) {
             bytes += pair.name().length() + pair.value().length();
-            if (bytes > USER_PROPERTIES_BYTES_MAX) {
+            if (bytes > bytesMax) {
                 return;
             }
             shown.addUserProperties(

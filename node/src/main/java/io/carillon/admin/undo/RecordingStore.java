@@ -39,6 +39,8 @@ record RecordingStore(MetadataStore store) implements MetadataStore {
                     Section.BRIDGES,
                     ConnectorKind.WORK_QUEUE.table(),
                     Section.WORK_QUEUES,
+                    ConnectorKind.STREAM.table(),
+                    Section.STREAMS,
                     Owners.TABLE,
                     Section.OWNERS);
     private static final Map<String, Section> ACCESS_ROWS =

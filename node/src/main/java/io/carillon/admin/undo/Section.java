@@ -16,6 +16,7 @@ public enum Section {
     SINKS("sinks"),
     BRIDGES("bridges"),
     WORK_QUEUES("workQueues"),
+    STREAMS("streams"),
     /** Owner labels, by the name of their entry. */
     OWNERS("owners");
 
@@ -50,7 +51,7 @@ public enum Section {
     boolean isAlwaysRecorded() {
         return switch (this) {
             case ACCESS, ACL, GROUPS, USERS, PASSWORD_FILE -> true;
-            case BANS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, OWNERS -> false;
+            case BANS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, STREAMS, OWNERS -> false;
         };
     }
 }

@@ -54,7 +54,12 @@ final class Undo {
             write(List.of(grant));
         }
         for (Section section :
-                List.of(Section.SINKS, Section.BRIDGES, Section.WORK_QUEUES, Section.OWNERS)) {
+                List.of(
+                        Section.SINKS,
+                        Section.BRIDGES,
+                        Section.WORK_QUEUES,
+                        Section.STREAMS,
+                        Section.OWNERS)) {
             revert(section, this::write);
         }
         return report.build().setId(request.getId()).setUndoId(recording.id()).build();

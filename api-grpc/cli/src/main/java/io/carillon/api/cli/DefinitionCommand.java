@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** The subcommands that edit the definition of a sink, bridge or work queue. */
+/** The subcommands that edit the definition of a sink, bridge, work queue or stream. */
 abstract class DefinitionCommand {
     @ParentCommand Carillonctl ctl;
     @Spec CommandSpec spec;
@@ -128,10 +128,11 @@ abstract class DefinitionCommand {
     }
 
     void createFrom(Settings settings) {
+        ConnectorChange change =
+                calls().put().apply(settings.request(ctl, List.of()).setIfRevision(0).build());
+        warn(change);
         report(
-                settings.checked(
-                        calls().put()
-                                .apply(settings.request(ctl, List.of()).setIfRevision(0).build())),
+                settings.checked(change),
                 (settings.dryRun ? "Would create " : "Created ") + settings.name + ".");
     }
 
@@ -140,8 +141,7 @@ abstract class DefinitionCommand {
         PutConnectorRequest.Builder request =
                 settings.request(ctl, removed.keys).setKeepBacklog(removed.keepBacklog);
         ConnectorChange planned = calls().patch().apply(request.setDryRun(true).build());
-        planned.getWarningsList()
-                .forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
+        warn(planned);
         if (planned.getWarningsCount() > 0 && !settings.dryRun && ctl.out().screen().terminal()) {
             ctl.confirm(removed.yes, "Discarding messages");
         }
@@ -158,19 +158,27 @@ abstract class DefinitionCommand {
                                         String.join(", ", change.getChangedKeysList())));
     }
 
-    @Command(description = "Deletes a definition and its queues.")
+    @Command(description = "Deletes a definition and its messages.")
     void delete(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--force", description = "Discard undelivered messages.")
-                    boolean force) {
+            @Option(names = "--force", description = "Discard the messages that it holds.")
+                    boolean force,
+            @Option(names = "--dry-run", description = "Only check that it can be deleted.")
+                    boolean dryRun) {
         report(
                 calls().delete()
                         .apply(
                                 DeleteConnectorRequest.newBuilder()
                                         .setName(name)
                                         .setForce(force)
+                                        .setDryRun(dryRun)
                                         .build()),
-                "Deleted " + name + ".");
+                (dryRun ? "Would delete " : "Deleted ") + name + ".");
+    }
+
+    private void warn(ConnectorChange change) {
+        change.getWarningsList()
+                .forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
     }
 
     void report(ConnectorChange change, String sentence) {

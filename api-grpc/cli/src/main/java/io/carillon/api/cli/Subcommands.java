@@ -27,6 +27,7 @@ final class Subcommands {
         ALL.put("retained", RetainedCommand::new);
         ALL.put("delayed", DelayedCommand::new);
         ALL.put("work-queue", WorkQueueCommand::new);
+        ALL.put("stream", StreamCommand::new);
         ALL.put("user", UserCommand::new);
         ALL.put("ban", BanCommand::new);
         ALL.put("bridge", BridgeCommand::new);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The calls that sinks, bridges and work queues have in common. */
+/** The calls that sinks, bridges, work queues and streams have in common. */
 public record ConnectorCalls(
         Supplier<List<Connector>> list,
         Function<ConnectorName, Connector> get,
@@ -53,6 +53,18 @@ public record ConnectorCalls(
                 stub::putWorkQueue,
                 stub::patchWorkQueue,
                 stub::deleteWorkQueue);
+    }
+
+    public static ConnectorCalls streams(Channel channel) {
+        var stub = ConnectorServiceGrpc.newBlockingStub(channel);
+        return new ConnectorCalls(
+                () ->
+                        stub.listConnectors(ListConnectorsRequest.getDefaultInstance())
+                                .getStreamsList(),
+                stub::getStream,
+                stub::putStream,
+                stub::patchStream,
+                stub::deleteStream);
     }
 
     /** Names the nodes that have not confirmed a change; empty if all have. */

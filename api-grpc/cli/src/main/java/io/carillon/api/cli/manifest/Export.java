@@ -40,7 +40,11 @@ public record Export(Channel channel, boolean withHashes, String owner) {
                                     document.append(owned(key, users));
                                 });
             } else {
-                document.put(key, owned(key, Sections.open(key, channel, false, false).export()));
+                JsonObject entries = owned(key, Sections.open(key, channel, false, false).export());
+                // The carillonctl of earlier releases rejects a file that has this section.
+                if (!key.equals(Sections.STREAMS) || !entries.isEmpty() || only.contains(key)) {
+                    document.put(key, entries);
+                }
             }
         }
         document.finish();

@@ -12,6 +12,7 @@ import java.util.List;
 /** The sections of a manifest. */
 final class Sections {
     static final String VERSION = "apiVersion";
+    static final String STREAMS = "streams";
     static final JsonPrimitive V1 = new JsonPrimitive("carillon/v1");
     static final List<String> ALL =
             List.of(
@@ -23,7 +24,8 @@ final class Sections {
                     "tokens",
                     "sinks",
                     "bridges",
-                    "workQueues");
+                    "workQueues",
+                    STREAMS);
 
     private Sections() {}
 
@@ -40,6 +42,7 @@ final class Sections {
             case "bridges" -> new ConnectorSection(ConnectorCalls.bridges(channel), keepBacklog);
             case "workQueues" ->
                     new ConnectorSection(ConnectorCalls.workQueues(channel), keepBacklog);
+            case STREAMS -> new ConnectorSection(ConnectorCalls.streams(channel), keepBacklog);
             default -> throw new IllegalArgumentException(key);
         };
     }

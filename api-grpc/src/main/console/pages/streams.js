@@ -1,0 +1,76 @@
+/** @import { ListStreamsResponse, StreamInfo } from 'carillon' */
+/** @import { View } from '../view.js' */
+
+import { call, may } from '../api.js';
+import { ask } from '../parts/dialog.js';
+import { address, ago, badge, bytes, count, duration, name } from '../parts/format.js';
+import { field, form } from '../parts/forms.js';
+import { MessageHistory } from '../parts/history.js';
+import { heading, missing, table } from '../parts/layout.js';
+import { html } from '../toolkit.js';
+
+const ERASE = 'StreamService/EraseStream';
+
+/** @param {View} view */
+export function streams(view) {
+  /** @type {ListStreamsResponse | undefined} */
+  let found;
+  /** @type {Record<string, (stream: StreamInfo) => unknown>} */
+  const columns = {
+    Name: (each) => html`<a href=${address('stream', { name: each.name })}>${name(each.name)}</a>`,
+    Filter: (each) => (each.orphaned ? badge('warn', 'no definition') : name(each.filter)),
+    '>Messages': (each) => html`<a href=${address('history', { stream: each.name })}>${count(each.messages)}</a>`,
+    '>Size': (each) => `${bytes(each.bytes)} of ${bytes(each.maxBytes)}`,
+    '>Oldest': (each) => ago(each.oldest),
+    '>Maximum age': (each) => duration(each.maxAge),
+    '>Partitions': ({ partitions, unavailablePartitions }) =>
+      unavailablePartitions ? badge('bad', `${unavailablePartitions} of ${partitions} unavailable`) : partitions,
+    ...(may(ERASE) && { Actions: (each) => view.button('Erase', ERASE, () => erase(each.name)) }),
+  };
+  const add = may('ConnectorService/PutStream') ? html`<a class="button" href="#/stream">Add stream</a>` : '';
+  view.show(
+    () => html`${heading('Streams', add)}
+      <section>
+        ${missing(found)}
+        ${table('Streams', found?.streams, columns, 'No streams. A stream keeps the history of its topics.')}
+      </section>`,
+  );
+  view.poll(3000, async () => {
+    found = await call('StreamService/ListStreams');
+  });
+}
+
+/**
+ * The messages of one stream, also of topics that the topic tree does not know.
+ * @param {View} view
+ */
+export function streamHistory(view) {
+  const stream = view.param('stream');
+  const filter = view.param('filter');
+  const history = new MessageHistory(view);
+  const search = form('Search', [field('Topic filter', 'filter', { value: filter, hint: 'all topics' })], (get) =>
+    view.leave(address('history', { stream, filter: get('filter') }), ''),
+  );
+  view.show(() => html`${heading(html`Stream ${name(stream)}`)}<section>${search}</section>${history.render()}`);
+  history.open([stream], filter);
+}
+
+/** @param {string} stream */
+async function erase(stream) {
+  const planned = await ask(
+    'Count',
+    html`Which topics should be erased from ${name(stream)}?`,
+    [field('Topic filter', 'filter', { required: true })],
+    async (get) => {
+      const request = { name: stream, filter: get('filter') };
+      return { request, ...(await call(ERASE, { ...request, dryRun: true })) };
+    },
+  );
+  if (!planned) return undefined;
+  return ask(
+    'Erase',
+    html`Permanently erase ${name(planned.request.filter)}? Matching messages: ${count(planned.erased)}.`,
+    [],
+    async () => `Messages erased: ${count((await call(ERASE, planned.request)).erased)}.`,
+  );
+}

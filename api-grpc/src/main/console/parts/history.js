@@ -1,0 +1,162 @@
+// The messages that a stream has for a topic or filter, newest first, with a chart of a topic's numbers.
+/** @import { ReadStreamResponse, StreamMessage } from 'carillon' */
+/** @import { View } from '../view.js' */
+
+import { call, seesPayloads } from '../api.js';
+import { html } from '../toolkit.js';
+import { ValueChart } from './chart.js';
+import { address, bytes, clientLink, clock, count, name, visible } from './format.js';
+import { button } from './forms.js';
+import { row, section, table } from './layout.js';
+import { Pager } from './pager.js';
+import { numbersOf, Payloads } from './payload.js';
+
+const PAGE_SIZE = 500;
+const FIELDS_MAX = 50;
+/** @type {Record<string, string>} */
+const RANGES = { All: '', '15 minutes': '-15m', '1 hour': '-1h', '24 hours': '-24h', '7 days': '-7d' };
+
+export class MessageHistory {
+  #view;
+  #payloads;
+  /** @type {string[]} */
+  #streams = [];
+  #query = { name: '', filter: '' };
+  #range = 'All';
+  #field = '';
+  /** @type {Pager<ReadStreamResponse & { series: Series }> | undefined} */
+  #pager;
+  /** @type {ValueChart | undefined} */
+  #chart;
+
+  /** @param {View} view */
+  constructor(view) {
+    this.#view = view;
+    this.#payloads = new Payloads(() => view.draw());
+  }
+
+  /** @param {string} topic shown if a stream stores it */
+  async openTopic(topic) {
+    this.open([], topic);
+    const { streams } = await call('StreamService/ListStreams', { topic });
+    const names = streams.map((each) => each.name);
+    if (topic === this.#query.filter) this.open(names, topic);
+  }
+
+  /**
+   * @param {string[]} streams to choose from
+   * @param {string} filter
+   */
+  open(streams, filter, stream = streams[0]) {
+    this.#streams = streams;
+    this.#query = { name: stream ?? '', filter };
+    this.#pager = undefined;
+    if (stream !== undefined) this.#reload();
+  }
+
+  #reload() {
+    const query = { ...this.#query, since: RANGES[this.#range], newestFirst: true, payloads: seesPayloads() };
+    this.#pager = new Pager(
+      this.#view,
+      async ({ pageToken }) => {
+        const page = await call('StreamService/ReadStream', { ...query, pageToken, pageSize: PAGE_SIZE });
+        return { ...page, series: seriesOf(isTopic(query.filter) ? page.messages : []) };
+      },
+      (page) => page.messages,
+    );
+    this.#pager.turn();
+  }
+
+  render() {
+    if (!this.#pager) return '';
+    const { page } = this.#pager;
+    const fields = [...(page?.series.keys() ?? [])];
+    const field = fields.includes(this.#field) ? this.#field : (fields[0] ?? '');
+    const controls = row(
+      selector('Stream', this.#streams, this.#query.name, (each) => this.open(this.#streams, this.#query.filter, each)),
+      selector('Time range', Object.keys(RANGES), this.#range, (each) => {
+        this.#range = each;
+        this.#reload();
+      }),
+      selector('Chart', fields, field, (each) => {
+        this.#field = each;
+        this.#view.draw();
+      }),
+      seesPayloads() ? this.#payloads.chooser() : '',
+      button('Refresh', () => this.#reload()),
+    );
+    return section(
+      'History',
+      html`${controls}${this.#plot(field, page?.series.get(field))}
+        ${page?.nextPageToken ? html`<p class="quiet">Showing ${count(page.messages.length)} messages; older ones follow.</p>` : ''}
+        <div class="history">${table('Stored messages', page?.messages, this.#columns(), 'No stored messages.')}</div>
+        ${this.#pager.controls()}`,
+    );
+  }
+
+  /**
+   * @param {string} field
+   * @param {Points | undefined} points
+   */
+  #plot(field, points) {
+    if (!points) return '';
+    this.#chart ??= new ValueChart(this.#view.signal);
+    this.#chart.set(visible(field), points);
+    return this.#chart.element;
+  }
+
+  /** @returns {Record<string, (each: StreamMessage) => unknown>} */
+  #columns() {
+    const { name: stream, filter } = this.#query;
+    const link = (topic = '') => html`<a href=${address('history', { stream, filter: topic })}>${name(topic)}</a>`;
+    return {
+      Time: ({ time }) => `${new Date(time ?? 0).toLocaleDateString()} ${clock(time)}`,
+      ...(!isTopic(filter) && { Topic: ({ message }) => link(message?.topic) }),
+      Publisher: ({ message }) => message?.publisher && clientLink(message.publisher),
+      User: (each) => name(each.userName),
+      '>QoS': ({ message }) => message?.qos,
+      Payload: ({ message }) =>
+        seesPayloads()
+          ? this.#payloads.show(message?.payload ?? '', message?.payloadBytes)
+          : bytes(message?.payloadBytes),
+    };
+  }
+}
+
+/** @param {string} filter */
+const isTopic = (filter) => /^[^+#]+$/.test(filter);
+
+/** @typedef {[seconds: number[], values: number[]]} Points */
+/** @typedef {Map<string, Points>} Series */
+
+/** @param {StreamMessage[]} messages newest first */
+function seriesOf(messages) {
+  /** @type {Series} */
+  const series = new Map();
+  for (const { time, message } of messages) {
+    for (const [field, value] of numbersOf(message?.payload ?? '')) {
+      if (!series.has(field) && series.size < FIELDS_MAX) series.set(field, [[], []]);
+      series.get(field)?.[0].unshift(Date.parse(time ?? '') / 1000);
+      series.get(field)?.[1].unshift(value);
+    }
+  }
+  return series;
+}
+
+/**
+ * Nothing unless there is a choice.
+ * @param {string} label
+ * @param {string[]} options
+ * @param {string} chosen
+ * @param {(option: string) => void} choose
+ */
+function selector(label, options, chosen, choose) {
+  if (options.length < 2) return '';
+  /** @param {{ target: HTMLSelectElement }} event */
+  const changed = ({ target }) => choose(options[target.selectedIndex] ?? '');
+  return html`<label class="narrow">${label}
+    <select @change=${changed}>
+      ${options.map((each) => html`<option .selected=${each === chosen}>${visible(each)}</option>`)}
+    </select>
+  </label>`;
+}

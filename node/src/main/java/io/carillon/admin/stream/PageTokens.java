@@ -1,0 +1,72 @@
+package io.carillon.admin.stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.QueryCursor;
+import io.carillon.api.v1.ReadStreamRequest;
+import io.carillon.stream.StreamRead;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/** The page tokens of a query. They hold its resolved times, so that -1h does not move. */
+record PageTokens(ReadStreamRequest request) {
+
+    String encode(StreamRead read) {
+        QueryCursor.Builder cursor =
+                QueryCursor.newBuilder()
+                        .setSinceMillis(read.sinceMillis())
+                        .setUntilMillis(read.untilMillis());
+        Arrays.stream(read.position()).forEach(cursor::addPosition);
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(cursor.setChecksum(checksum(read)).build().toByteArray());
+    }
+
+    StreamRead resume(StreamRead start) throws Refused {
+        try {
+            QueryCursor cursor =
+                    QueryCursor.parseFrom(Base64.getUrlDecoder().decode(request.getPageToken()));
+            StreamRead read =
+                    start.between(cursor.getSinceMillis(), cursor.getUntilMillis())
+                            .at(
+                                    cursor.getPositionList().stream()
+                                            .mapToLong(Long::longValue)
+                                            .toArray());
+            if (checksum(read) != cursor.getChecksum()
+                    || read.sinceMillis() < 0
+                    || read.untilMillis() < 0) {
+                throw invalid();
+            }
+            return read;
+        } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
+            throw invalid();
+        }
+    }
+
+    private int checksum(StreamRead read) {
+        List<Object> parts =
+                List.of(
+                        read.stream().key(),
+                        read.filter().text(),
+                        read.newestFirst(),
+                        request.getSince(),
+                        request.getUntil(),
+                        read.sinceMillis(),
+                        read.untilMillis(),
+                        Arrays.toString(read.position()));
+        CRC32C sum = new CRC32C();
+        sum.update(parts.toString().getBytes(UTF_8));
+        return (int) sum.getValue();
+    }
+
+    private static Refused invalid() {
+        return new Refused(
+                Code.INVALID_ARGUMENT,
+                "the page token is not from this query, or the stream was recreated; keep the filter, times and order, or start without a token");
+    }
+}

@@ -1,0 +1,119 @@
+package io.carillon.admin.stream;
+
+import com.google.protobuf.util.Durations;
+import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.LedShards;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.StreamSizes;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.ListStreamsRequest;
+import io.carillon.api.v1.StreamInfo;
+import io.carillon.shard.Shards;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The streams that any node defines or has messages of. */
+record StreamInventory(
+        Map<StreamId, StreamSize> sizes,
+        Set<Integer> ledShards,
+        int shards,
+        Set<String> missingNodes) {
+
+    /** This node's part. Blocks. */
+    static StreamSizes local(Shards shards) {
+        LedShards led = new LedShards(shards);
+        StreamSizes.Builder all = StreamSizes.newBuilder().setCoverage(led.coverage(led.now()));
+        StreamSize.ledHere(shards.features().streams())
+                .forEach(
+                        (id, size) ->
+                                all.addSizesBuilder()
+                                        .setName(id.name())
+                                        .setGeneration(id.generation())
+                                        .setPartitions(id.partitions())
+                                        .setMessages(size.messages())
+                                        .setBytes(size.bytes())
+                                        .setOldestMillis(size.oldestMillis())
+                                        .setNewestMillis(size.newestMillis()));
+        return all.build();
+    }
+
+    /** Asks all nodes. Blocks. */
+    static StreamInventory collect(NodeFanOut nodes) throws Refused {
+        NodeFanOut.Said responses = nodes.ask(ListStreamsRequest.getDefaultInstance()).understood();
+        Map<StreamId, StreamSize> sizes = new HashMap<>();
+        Set<Integer> led = new HashSet<>();
+        int shards = 1;
+        for (NodeAnswer response : responses.answers().values()) {
+            StreamSizes part = response.getStreamSizes();
+            led.addAll(part.getCoverage().getLedList());
+            shards = part.getCoverage().getShards();
+            for (StreamSizes.Size each : part.getSizesList()) {
+                sizes.merge(
+                        new StreamId(each.getName(), each.getGeneration(), each.getPartitions()),
+                        new StreamSize(
+                                each.getMessages(),
+                                each.getBytes(),
+                                each.getOldestMillis(),
+                                each.getNewestMillis(),
+                                0),
+                        StreamSize::plus);
+            }
+        }
+        return new StreamInventory(sizes, led, shards, responses.refusals().keySet());
+    }
+
+    /** Those with messages whose definition was removed from a configuration file. */
+    List<StreamId> orphans(StreamCatalog catalog) {
+        return sizes.keySet().stream()
+                .filter(
+                        id ->
+                                size(id).messages() > 0
+                                        && catalog.find(id) == null
+                                        && !catalog.isDeleted(id))
+                .toList();
+    }
+
+    StreamInfo describe(StreamSpec spec) {
+        return measure(spec.id())
+                .setFilter(spec.filter())
+                .setMaxAge(Durations.fromMillis(spec.ageMillisMax()))
+                .setMaxBytes(spec.bytesMax())
+                .setMaxMessagesPerTopic(spec.perTopicMax())
+                .build();
+    }
+
+    StreamInfo describeOrphan(StreamId id) {
+        return measure(id).setOrphaned(true).build();
+    }
+
+    private StreamInfo.Builder measure(StreamId id) {
+        StreamSize size = size(id);
+        long unavailable =
+                IntStream.range(0, id.partitions())
+                        .filter(each -> !ledShards.contains(StreamId.shardOf(each, shards)))
+                        .count();
+        StreamInfo.Builder info =
+                StreamInfo.newBuilder()
+                        .setName(id.name())
+                        .setPartitions(id.partitions())
+                        .setUnavailablePartitions((int) unavailable)
+                        .setMessages(size.messages())
+                        .setBytes(size.bytes());
+        return size.messages() == 0
+                ? info
+                : info.setOldest(AdminViews.time(size.oldestMillis()))
+                        .setNewest(AdminViews.time(size.newestMillis()));
+    }
+
+    private StreamSize size(StreamId id) {
+        return sizes.getOrDefault(id, StreamSize.EMPTY);
+    }
+}

@@ -1,0 +1,123 @@
+package io.carillon.admin.stream;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Refused;
+import io.carillon.api.server.MergedPage;
+import io.carillon.api.v1.ReadStreamRequest;
+import io.carillon.api.v1.ReadStreamResponse;
+import io.carillon.api.v1.StreamMessage;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamPage;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.StreamStore;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Reads one page of a query. Blocks. */
+record StreamQuery(StreamStore store, ReadStreamRequest request) {
+    /** For a selective filter, after which the page is returned as it is. */
+    private static final long SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Long enough for a transfer of leadership. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long RETRY_PAUSE_MILLIS = 100;
+
+    ReadStreamResponse page(StreamId stream, TopicFilter filter, long nowMillis) throws Refused {
+        int size = MergedPage.size(request.getPageSize());
+        StreamRead read = start(StreamRead.of(stream, filter), nowMillis);
+        ReadStreamResponse.Builder response = ReadStreamResponse.newBuilder();
+        long began = System.nanoTime();
+        int bytes = 0;
+        do {
+            StreamPage page =
+                    fetch(
+                            read.limit(
+                                    size - response.getMessagesCount(),
+                                    MergedPage.BYTES_MAX - bytes));
+            for (StreamEntry entry : page.entries()) {
+                response.addMessages(describe(entry));
+                bytes += entry.bytes();
+            }
+            response.setGap(response.getGap() || page.overtaken() > 0);
+            if (page.atEnd()) {
+                return response.build();
+            }
+            read = read.at(page.next());
+        } while (response.getMessagesCount() < size
+                && bytes < MergedPage.BYTES_MAX
+                && System.nanoTime() - began < SCAN_NANOS);
+        return response.setNextPageToken(new PageTokens(request).encode(bounded(read))).build();
+    }
+
+    private StreamRead start(StreamRead all, long nowMillis) throws Refused {
+        StreamRead read = request.getNewestFirst() ? all.reversed() : all;
+        if (!request.getPageToken().isEmpty()) {
+            return new PageTokens(request).resume(read);
+        }
+        long since = QueryTimes.millis("since", request.getSince(), nowMillis).orElse(0);
+        long until =
+                QueryTimes.millis("until", request.getUntil(), nowMillis).orElse(Long.MAX_VALUE);
+        if (since > until) {
+            throw new Refused(Code.INVALID_ARGUMENT, "since is later than until; swap them");
+        }
+        return read.between(since, until);
+    }
+
+    /**
+     * Ends a query at its newest message, or it would never catch up with fast publishers. This
+     * node's clock is no substitute, since a leader's may be ahead.
+     */
+    private StreamRead bounded(StreamRead read) throws Refused {
+        if (read.newestFirst() || read.untilMillis() != Long.MAX_VALUE) {
+            return read;
+        }
+        List<StreamEntry> newest =
+                fetch(StreamRead.of(read.stream(), read.filter()).reversed().limit(1, 1)).entries();
+        return newest.isEmpty()
+                ? read
+                : read.between(read.sinceMillis(), newest.getFirst().arrivalMillis() + 1);
+    }
+
+    private StreamPage fetch(StreamRead read) throws Refused {
+        long began = System.nanoTime();
+        StreamPage page = Await.answer(store.read(read));
+        while (page.unavailable()) {
+            if (System.nanoTime() - began > RETRY_NANOS) {
+                throw new Refused(
+                        Code.UNAVAILABLE,
+                        "a partition of stream %s has no reachable leader; try again, and check carillonctl cluster status"
+                                .formatted(request.getName()));
+            }
+            try {
+                Await.pause(RETRY_PAUSE_MILLIS);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new Refused(Code.CANCELLED, "the call was cancelled");
+            }
+            page = Await.answer(store.read(read));
+        }
+        return page;
+    }
+
+    private StreamMessage describe(StreamEntry entry) {
+        return StreamMessage.newBuilder()
+                .setTime(AdminViews.time(entry.arrivalMillis()))
+                .setMessage(
+                        AdminViews.wholeMessage(
+                                        entry.message(),
+                                        entry.qos(),
+                                        entry.retain(),
+                                        request.getPayloads() || !request.hasPayloads())
+                                .setPublisher(Objects.toString(entry.clientId(), "")))
+                .setUserName(Objects.toString(entry.user(), ""))
+                .setPartition(entry.partition())
+                .setOffset(entry.offset())
+                .build();
+    }
+}

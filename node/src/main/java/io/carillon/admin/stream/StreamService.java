@@ -1,0 +1,161 @@
+package io.carillon.admin.stream;
+
+import com.google.rpc.Code;
+import io.carillon.admin.message.Topics;
+import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.EraseStreamRequest;
+import io.carillon.api.v1.EraseStreamResponse;
+import io.carillon.api.v1.ListStreamsRequest;
+import io.carillon.api.v1.ListStreamsResponse;
+import io.carillon.api.v1.ReadStreamRequest;
+import io.carillon.api.v1.ReadStreamResponse;
+import io.carillon.api.v1.StreamInfo;
+import io.carillon.api.v1.StreamServiceGrpc;
+import io.carillon.config.schema.Types;
+import io.carillon.connector.Connectors;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.Shards;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamUnavailable;
+import io.grpc.stub.StreamObserver;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
+/** The gRPC service for the content of streams. Calls block. */
+public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase {
+    private final StreamCatalog catalog;
+    private final Connectors connectors;
+    private final NodeFanOut nodes;
+    private final InstantSource clock;
+
+    public StreamService(
+            StreamCatalog catalog, Connectors connectors, NodeFanOut nodes, InstantSource clock) {
+        this.catalog = catalog;
+        this.connectors = connectors;
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /** Serves this node's share. */
+    public static void register(Handlers handlers, Shards shards) {
+        handlers.on(ListStreamsRequest.class, _ -> StreamInventory.local(shards));
+    }
+
+    @Override
+    public void listStreams(
+            ListStreamsRequest request, StreamObserver<ListStreamsResponse> caller) {
+        Reply.one(caller, () -> list(request.getTopic()));
+    }
+
+    @Override
+    public void readStream(ReadStreamRequest request, StreamObserver<ReadStreamResponse> caller) {
+        Reply.one(caller, () -> read(request));
+    }
+
+    @Override
+    public void eraseStream(
+            EraseStreamRequest request, StreamObserver<EraseStreamResponse> caller) {
+        Reply.one(caller, () -> erase(request));
+    }
+
+    private ListStreamsResponse list(String topic) throws Refused {
+        boolean all = topic.isEmpty();
+        if (all && !connectors.streams().all().isEmpty()) {
+            requireLevel(); // explains why configured streams are not in effect
+        }
+        List<StreamSpec> specs = all ? catalog.all() : catalog.matching(Topics.topic(topic));
+        if (!connectors.store().features().isAtLeast(FeatureLevel.V3)
+                || (!all && specs.isEmpty())) {
+            return ListStreamsResponse.getDefaultInstance();
+        }
+        StreamInventory inventory = StreamInventory.collect(nodes);
+        List<StreamInfo> found = new ArrayList<>();
+        specs.forEach(spec -> found.add(inventory.describe(spec)));
+        if (all) {
+            inventory.orphans(catalog).forEach(id -> found.add(inventory.describeOrphan(id)));
+        }
+        found.sort(Comparator.comparing(StreamInfo::getName));
+        return ListStreamsResponse.newBuilder()
+                .addAllStreams(found)
+                .addAllMissingNodes(inventory.missingNodes())
+                .build();
+    }
+
+    private ReadStreamResponse read(ReadStreamRequest request) throws Refused {
+        StreamSpec spec = find(request.getName());
+        TopicFilter filter =
+                filter(spec, request.getFilter().isEmpty() ? "#" : request.getFilter());
+        return new StreamQuery(catalog.store(), request).page(spec.id(), filter, clock.millis());
+    }
+
+    private EraseStreamResponse erase(EraseStreamRequest request) throws Refused {
+        StreamSpec spec = find(request.getName());
+        if (request.getFilter().isEmpty()) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT,
+                    "give a topic filter; the filter # selects all messages");
+        }
+        TopicFilter filter = filter(spec, request.getFilter());
+        long erased = erase(spec.id(), filter, request.getDryRun());
+        // Messages under an earlier number of partitions would return with that number.
+        for (StreamId orphan : StreamInventory.collect(nodes).orphans(catalog)) {
+            if (orphan.name().equals(spec.name())) {
+                erased += erase(orphan, filter, request.getDryRun());
+            }
+        }
+        return EraseStreamResponse.newBuilder().setErased(erased).build();
+    }
+
+    private long erase(StreamId stream, TopicFilter filter, boolean dryRun) throws Refused {
+        try {
+            return catalog.store().erase(stream, filter, dryRun).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof StreamUnavailable cause) {
+                throw new Refused(
+                        Code.UNAVAILABLE,
+                        "%s is incomplete (%s); check carillonctl cluster status and repeat it"
+                                .formatted(
+                                        dryRun ? "the count" : "the erasure", cause.getMessage()));
+            }
+            throw e;
+        }
+    }
+
+    private StreamSpec find(String name) throws Refused {
+        requireLevel();
+        StreamSpec spec = catalog.find(name);
+        if (spec != null) {
+            return spec;
+        }
+        throw catalog.isComplete()
+                ? new Refused(
+                        Code.NOT_FOUND,
+                        "there is no stream " + Types.quote(name) + "; see carillonctl stream list")
+                : new Refused(
+                        Code.UNAVAILABLE,
+                        "this node's list of streams may be outdated; try again or use another node");
+    }
+
+    private void requireLevel() throws Refused {
+        MetadataCalls.require(connectors.store().features(), FeatureLevel.V3, "a stream");
+    }
+
+    /** Here, # means all messages, also in a stream of $ topics. */
+    private static TopicFilter filter(StreamSpec spec, String text) throws Refused {
+        if (text.startsWith("$stream/")) {
+            throw new Refused(Code.INVALID_ARGUMENT, "give the topic filter without $stream/NAME/");
+        }
+        boolean reserved = text.equals("#") && spec.filter().startsWith("$");
+        return Topics.filter(reserved ? spec.filter().split("/", 2)[0] + "/#" : text);
+    }
+}
