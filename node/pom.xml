@@ -31,11 +31,10 @@
       <groupId>io.carillon</groupId>
       <artifactId>carillon-storage</artifactId>
     </dependency>
-    <!-- Only for the distribution. -->
+    <!-- For the distribution. The AOT training calls it, and `carillon init` uses its picocli. -->
     <dependency>
       <groupId>io.carillon</groupId>
       <artifactId>carillon-cli</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
