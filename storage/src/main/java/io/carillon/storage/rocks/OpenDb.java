@@ -33,6 +33,7 @@ final class OpenDb {
     private static final int FEATURE_LEVEL_MAX = 3;
 
     private static final byte[] FORMAT_KEY = "format".getBytes(UTF_8);
+    private static final byte[] UNUSED_KEY = "unused".getBytes(UTF_8);
 
     private final RocksDB rocks;
     private final List<ColumnFamilyHandle> handles;
@@ -151,6 +152,11 @@ final class OpenDb {
 
     void requireFeatureLevel(int level, Tuning tuning) throws RocksDBException {
         rocks.put(tuning.write(), FORMAT_KEY, format(level).getBytes(UTF_8));
+    }
+
+    /** Gives the next flush something to write, without changing any data. */
+    void touch(Tuning tuning) throws RocksDBException {
+        rocks.delete(tuning.write(), UNUSED_KEY);
     }
 
     private void checkFormat(DataDirectory directory, Tuning tuning) throws RocksDBException {

@@ -49,6 +49,7 @@ public final class RocksStore implements Store {
     private boolean closed;
     private final WriteStall stall;
     private final LongAdder writes = new LongAdder();
+    private final LongAdder writtenBytes = new LongAdder();
     private volatile boolean shortOfSpace;
 
     /** Lets closing cancel a compaction instead of waiting for it. */
@@ -172,6 +173,7 @@ public final class RocksStore implements Store {
             checkWell();
             db.rocks().write(tuning.write(), copy);
             writes.increment();
+            writtenBytes.add(changes.sizeBytes());
             if (!changes.rangeDeleted().isEmpty()) {
                 rangeDeleted.addAll(changes.rangeDeleted());
             }
@@ -346,6 +348,10 @@ public final class RocksStore implements Store {
         return rangeDeleted.remove(space);
     }
 
+    long writtenBytes() {
+        return writtenBytes.sum();
+    }
+
     long logBytes() {
         return directory.logBytes();
     }
@@ -368,6 +374,20 @@ public final class RocksStore implements Store {
                     open.rocks().compactRange(open.handle(space), key, key, compaction);
                     return true;
                 });
+    }
+
+    /**
+     * Frees the write-ahead log. A space that was still flushing when the last log file began pins
+     * the earlier files until another one begins, and flushing an empty store begins none. Blocks.
+     */
+    void releaseLog() {
+        flushAll();
+        maintain(
+                open -> {
+                    open.touch(tuning);
+                    return true;
+                });
+        flushAll();
     }
 
     void flushAll() {

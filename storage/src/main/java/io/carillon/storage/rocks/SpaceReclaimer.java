@@ -26,7 +26,7 @@ public final class SpaceReclaimer implements AutoCloseable {
     private final List<TombstoneCompaction> spaces;
     private final CountDownLatch closed = new CountDownLatch(1);
     private long fileBytes = Tuning.FILE_BYTES_MAX;
-    private long logBytes;
+    private long writtenBytes;
 
     SpaceReclaimer(RocksStore store, LongSupplier freeBytes) {
         this.store = store;
@@ -91,10 +91,10 @@ public final class SpaceReclaimer implements AutoCloseable {
 
     /** A write-ahead log file stays until every space has flushed its part of it. */
     private void releaseLog() {
-        long before = logBytes;
-        logBytes = store.logBytes();
-        if (logBytes >= LOG_BYTES_MIN && Math.abs(logBytes - before) < QUIET_LOG_GROWTH_BYTES) {
-            store.flushAll();
+        long before = writtenBytes;
+        writtenBytes = store.writtenBytes();
+        if (writtenBytes - before < QUIET_LOG_GROWTH_BYTES && store.logBytes() >= LOG_BYTES_MIN) {
+            store.releaseLog();
         }
     }
 

@@ -83,6 +83,21 @@ class SpaceReclaimerTest {
     }
 
     @Test
+    void theWriteAheadLogIsFreedWhenTheLastFlushesOverlap() throws RocksDBException {
+        freeBytes = Long.MAX_VALUE;
+        reclaimer.check(0);
+        RocksDB rocks = store.maintain(OpenDb::rocks);
+        rocks.pauseBackgroundWork();
+        store.emptyWriteBuffers(); // queues the flush of the store's format marker
+        put(0, 20);
+        delete(0, 20);
+        store.emptyWriteBuffers();
+        rocks.continueBackgroundWork();
+
+        assertShrinksTo(2);
+    }
+
+    @Test
     void aQueueThatIsCutAtItsHeadStaysNearItsSizeAndKeepsItsMiddle() {
         put(0, 300);
         for (int head = 0; head < 400; head += 20) {
