@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -41,7 +42,7 @@ final class End implements MqttClient.User {
                         new DecoderLimits(packetBytesMax, packetBytesMax, 99, 99, 9, 9, 9, false),
                         CLOCK,
                         this);
-        channel = new EmbeddedChannel(client);
+        channel = LeakCheck.watch(new EmbeddedChannel(client));
         client.connect(
                 new Connect(version, "c", true, 0, null, null, null, ConnectProperties.DEFAULT),
                 false);
@@ -74,7 +75,7 @@ final class End implements MqttClient.User {
     }
 
     void receive(ByteBuf bytes) {
-        channel.writeInbound(bytes);
+        channel.writeInbound(LeakCheck.track(bytes));
     }
 
     void pass(Duration time) {

@@ -20,6 +20,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
+import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -120,6 +121,7 @@ final class ConnectionHandlerFuzzTest {
         for (ByteBuf piece : pieces) {
             assertEquals(0, piece.refCnt());
         }
+        LeakCheck.verify();
     }
 
     /** A sensible conversation, some bytes of which are changed. */

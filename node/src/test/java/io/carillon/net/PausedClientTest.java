@@ -92,6 +92,8 @@ class PausedClientTest {
         gateway.expectNothing();
         broker.pass(1_250);
         gateway.expect(new Pingresp());
+        resume();
+        assertEquals(2, broker.router.published.size());
     }
 
     @Test

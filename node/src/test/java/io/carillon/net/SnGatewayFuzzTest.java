@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.codec.SnPackets;
+import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -134,6 +135,7 @@ final class SnGatewayFuzzTest {
         assertEquals(0, counts.asleep().get());
         assertEquals(0, broker.factory.openConnections());
         assertEquals(0, broker.topics.subscriptionCount());
+        LeakCheck.verify();
     }
 
     /** A packet of the specification, mostly as it is. */

@@ -10,6 +10,7 @@ import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.LoopMemory;
 import io.carillon.net.loop.NetCount;
+import io.carillon.testing.LeakCheck;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.MockTicker;
@@ -55,7 +56,8 @@ final class TestBroker {
     TestBroker(TestLimits limits) {
         List<EventLoopDelivery> loops = new ArrayList<>();
         for (int i = 0; i < CLIENTS_MAX; i++) {
-            EmbeddedChannel channel = EmbeddedChannel.builder().ticker(ticker).build();
+            EmbeddedChannel channel =
+                    LeakCheck.watch(EmbeddedChannel.builder().ticker(ticker).build());
             channels.add(channel);
             loops.add(new EventLoopDelivery(i, channel.eventLoop(), 1 << 16, memory));
         }

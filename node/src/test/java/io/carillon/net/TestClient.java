@@ -23,6 +23,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -71,7 +72,7 @@ final class TestClient {
     }
 
     TestClient sendBytes(ByteBuf bytes) {
-        channel.writeInbound(bytes);
+        channel.writeInbound(LeakCheck.track(bytes));
         broker.settle();
         return this;
     }

@@ -7,6 +7,7 @@ import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
 import io.carillon.net.sn.SnSettings;
+import io.carillon.testing.LeakCheck;
 import io.carillon.testing.SnTranscript;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -41,7 +42,8 @@ final class TestSensors {
     }
 
     private void send(byte[] bytes) {
-        socket.writeInbound(new DatagramPacket(Unpooled.copiedBuffer(bytes), GATEWAY, SENSOR));
+        socket.writeInbound(
+                new DatagramPacket(LeakCheck.track(Unpooled.copiedBuffer(bytes)), GATEWAY, SENSOR));
         broker.settle();
     }
 
@@ -102,6 +104,7 @@ final class TestSensors {
                 new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        channel.config().setAllocator(broker.lastChannel().alloc());
                         guard.accept(channel);
                         if (channel.isOpen()) {
                             channel.pipeline().addLast(broker.factory.newConnection(listener));

@@ -1,5 +1,6 @@
 package io.carillon.simulation;
 
+import io.carillon.testing.HeapAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,8 @@ final class SimChannel extends EmbeddedChannel {
 
     SimChannel(EmbeddedChannel host) {
         this.host = host;
+        // Simulated nodes and clients crash without releasing their buffers.
+        config().setAllocator(HeapAllocator.UNTRACKED);
     }
 
     @Override

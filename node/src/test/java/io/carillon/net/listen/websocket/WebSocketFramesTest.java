@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames as another encoder writes them, in pieces of any size. */
 final class WebSocketFramesTest {
-    private final EmbeddedChannel reader = new EmbeddedChannel(new WebSocketFrames());
+    private final EmbeddedChannel reader =
+            LeakCheck.watch(new EmbeddedChannel(new WebSocketFrames()));
     private final Random random = new Random(7);
 
     private static ByteBuf encoded(WebSocketFrame... frames) {
