@@ -129,7 +129,8 @@ test('a person signs on with the callback at another node', async () => {
 test('carillonctl accepts an admin token, but not a device token', async () => {
   const ban = async (resource) => {
     const env = { ...process.env, CARILLONCTL_TOKEN: await provider.token('pipeline', resource) };
-    const command = ['--address', `${plant.host}:9883`, 'ban', 'add', '--client', 'stolen'];
+    env.CARILLONCTL_ADDRESS = `${plant.host}:9883`;
+    const command = ['--timeout=60', 'ban', 'add', '--client', 'stolen'];
     await promisify(execFile)(join(BIN, 'carillonctl'), command, { env });
   };
   await ban('admin');

@@ -102,7 +102,7 @@ export class Plant {
         if (output.includes(`${program} ready`)) resolve();
       });
     });
-    this.browser = await launch(process.env.CHROMIUM ?? '/usr/bin/chromium');
+    this.browser = await launch(process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell');
     return output;
   }
 

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import Provider from 'oidc-provider';
 
 export const SECRET = 'a secret: with+symbols';
-export const SHORT_SECONDS = 4;
+export const SHORT_SECONDS = 8;
 
 const GROUPS = { ana: ['admins'], ben: ['sales'] };
 const RESOURCES = {

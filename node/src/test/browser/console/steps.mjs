@@ -11,8 +11,8 @@ export const part = (tab, title) =>
 export const pageOf = (id) => `client?${new URLSearchParams({ id })}`;
 
 export async function assertAccessible(tab) {
-  await tab.evaluate(axe.source);
-  const { violations } = await tab.evaluate(() => axe.run());
+  if (!(await tab.evaluate(() => 'axe' in window))) await tab.evaluate(axe.source);
+  const { violations } = await tab.evaluate(() => axe.run({ resultTypes: ['violations'] }));
   const found = violations.map((each) => `${each.id}: ${each.nodes.map((node) => node.html).join(' ')}`);
   assert.deepEqual(found, [], tab.url());
 }

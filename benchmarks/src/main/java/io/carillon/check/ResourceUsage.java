@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * Records the resources that this program's own nodes hold, before a run and after it has drained.
  */
 final class ResourceUsage {
-    private static final int LOOK_EVERY_MILLIS = 500;
+    private static final int LOOK_EVERY_MILLIS = 2_000;
 
     private final Nodes nodes;
     private final LoadContext context;
@@ -30,7 +30,7 @@ final class ResourceUsage {
 
     /** Records what they hold while no client has come. */
     void recordBaseline() throws InterruptedException {
-        before = all();
+        before = all(true);
         // Those of a sink are there from the start, and go with their shards to any node.
         for (Resource led : List.of(Resource.SESSIONS, Resource.SUBSCRIPTIONS)) {
             long ofAll = before.stream().mapToLong(held -> held.getOrDefault(led, 0L)).sum();
@@ -41,7 +41,7 @@ final class ResourceUsage {
 
     /** Measures heap and disk again, after a fleet has filled caches, pools and logs. */
     void recordFootprintBaseline() throws InterruptedException {
-        List<Map<Resource, Long>> now = all();
+        List<Map<Resource, Long>> now = all(true);
         for (int node = 0; node < now.size(); node++) {
             now.get(node).keySet().retainAll(Set.of(Resource.HEAP_BYTES, Resource.DISK_BYTES));
             before.get(node).putAll(now.get(node));
@@ -52,12 +52,19 @@ final class ResourceUsage {
     /** Gives them that time to let go of it all, and records what they hold then. */
     void awaitDrained(long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
-        List<Map<Resource, Long>> now = all();
-        while (!isDrained(now) && System.nanoTime() < end) {
+        // Measuring a heap starts a JVM and forces a full collection, so that comes last.
+        pollUntilDrained(end, false);
+        record(pollUntilDrained(end, true), true);
+    }
+
+    private List<Map<Resource, Long>> pollUntilDrained(long endNanos, boolean withHeap)
+            throws InterruptedException {
+        List<Map<Resource, Long>> now = all(withHeap);
+        while (!isDrained(now) && System.nanoTime() < endNanos) {
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
-            now = all();
+            now = all(withHeap);
         }
-        record(now, true);
+        return now;
     }
 
     private boolean isDrained(List<Map<Resource, Long>> now) {
@@ -75,13 +82,13 @@ final class ResourceUsage {
         return true;
     }
 
-    private List<Map<Resource, Long>> all() throws InterruptedException {
+    private List<Map<Resource, Long>> all(boolean withHeap) throws InterruptedException {
         List<Map<Resource, Long>> all = new ArrayList<>();
         for (ClusterNode node : nodes.nodes()) {
             node.awaitReady();
             Map<Resource, Long> held = new EnumMap<>(Resource.class);
             for (Resource measure : Resource.values()) {
-                if (measure != Resource.HEAP_BYTES || Footprint.canReportHeap()) {
+                if (measure != Resource.HEAP_BYTES || (withHeap && Footprint.canReportHeap())) {
                     held.put(measure, amount(node, measure));
                 }
             }

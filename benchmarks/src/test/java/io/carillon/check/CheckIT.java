@@ -12,9 +12,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A short run on a cluster: what was acknowledged is kept whatever happens to the nodes. */
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(CheckProgram.LOCK)
 @Order(CheckIT.FIRST)
 final class CheckIT {
     /** It takes longest: what else there is runs beside it. */

@@ -2,6 +2,7 @@ package io.carillon.check;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.BrokerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,9 @@ import java.util.List;
 
 /** The checker of the distribution, run as its users do. */
 public final class CheckProgram {
+    /** The paced load of two runs leaves almost no CPU for a node that restarts. */
+    static final String LOCK = "checker";
+
     private static final Path PROGRAM =
             Path.of("target/carillon-bench/bin/carillon-check").toAbsolutePath();
 
@@ -17,7 +21,7 @@ public final class CheckProgram {
      * For programs that live for a minute: half as much processor time until a node is ready, since
      * nothing is compiled twice.
      */
-    private static final String JAVA_OPTIONS = "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ";
+    private static final String JAVA_OPTIONS = BrokerProcess.SHORT_LIFE + " -Xmx512m -Xmn64m ";
 
     private CheckProgram() {}
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A rolling upgrade from the last release with TLS, a rollback and finalizing keep all promises
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Tag("programs")
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(CheckProgram.LOCK)
 final class UpgradeIT {
     private static final int NODES = 3;
 

@@ -22,7 +22,7 @@ final class CompareIT {
     void measuresAndLeavesItsResults() throws IOException, InterruptedException {
 
         File output = folder.resolve("output.txt").toFile();
-        Process compare =
+        ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of("compare").toAbsolutePath().toString(),
                                 "--brokers",
@@ -42,8 +42,9 @@ final class CompareIT {
                                 "--results",
                                 folder.resolve("results").toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(output)
-                        .start();
+                        .redirectOutput(output);
+        builder.environment().put("CARILLON_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        Process compare = builder.start();
 
         assertEquals(0, compare.waitFor(), () -> read(output.toPath()));
         String page = read(folder.resolve("results/comparison.md"));

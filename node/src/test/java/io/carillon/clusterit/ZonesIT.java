@@ -1,5 +1,6 @@
 package io.carillon.clusterit;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -87,12 +88,17 @@ final class ZonesIT {
                                         .sum()
                                 == Cluster.SHARDS);
         first.await("it missed the zone", () -> first.metric("carillon_cluster_zones") == 2);
-        assertEquals("{\"status\":\"available\"}", first.clusterHealth().strip());
-        assertEquals(0, first.metric(SURVIVES));
+        await().untilAsserted(
+                        () -> {
+                            assertEquals(
+                                    "{\"status\":\"available\"}", first.clusterHealth().strip());
+                            assertEquals(0, first.metric(SURVIVES));
+                        });
         expectStatus(first, "losing zone a leaves 2 of 6 nodes");
     }
 
     private void expectStatus(ClusterNode node, String pattern) {
-        new Carillonctl(node.adminAddress(), folder).expect(pattern, "cluster", "status");
+        Carillonctl ctl = new Carillonctl(node.adminAddress(), folder);
+        await().untilAsserted(() -> ctl.expect(pattern, "cluster", "status"));
     }
 }

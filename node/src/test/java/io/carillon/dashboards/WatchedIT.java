@@ -87,7 +87,8 @@ final class WatchedIT {
         drill.hold(5);
         for (ClusterNode node : cluster.nodes()) {
             node.terminate();
-            exchange(cluster.others(node).getFirst());
+            // QoS 0 may be dropped while leaders move.
+            exchange(cluster.others(node).getFirst(), 1);
             drill.hold(2);
             cluster.start().awaitCalm();
             drill.hold(1);
@@ -125,7 +126,7 @@ final class WatchedIT {
         try (Prometheus prometheus =
                 new Prometheus(folder, targets, Project.files(Project.RULES))) {
             THREE.cluster().awaitCalm(); // else one may not be ready for a moment
-            THREE.cluster().nodes().forEach(this::exchange);
+            THREE.cluster().nodes().forEach(node -> exchange(node, 0));
             new Carillonctl(THREE.node(0).adminAddress(), folder)
                     .expect("", "cluster", "backup", folder.resolve("backup").toString());
             borrow(THREE.cluster().node(0));
@@ -137,14 +138,14 @@ final class WatchedIT {
     }
 
     /** Clients of all kinds at one node: each histogram gets something to count. */
-    private void exchange(ClusterNode node) {
+    private void exchange(ClusterNode node, int qosMin) {
         String topic = Names.topic();
         TestClient publisher = connect(node, ClientOptions.transientSession(Names.clientId()));
         List<TestClient> subscribers =
                 List.of(
                         connect(node, ClientOptions.transientSession(Names.clientId())),
                         connect(node, ClientOptions.durableSession(Names.clientId())));
-        for (int qos = 0; qos <= 2; qos++) {
+        for (int qos = qosMin; qos <= 2; qos++) {
             String each = topic + "/" + qos;
             for (TestClient subscriber : subscribers) {
                 subscriber.subscribe(each, qos);

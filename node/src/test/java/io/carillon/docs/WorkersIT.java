@@ -63,8 +63,8 @@ final class WorkersIT {
         Path source = example.install(Path.of("."), directory);
         String text = Files.readString(source);
         assertTrue(text.contains("KEEP_ALIVE = 30"));
-        Files.writeString(source, text.replace("KEEP_ALIVE = 30", "KEEP_ALIVE = 3"));
-        ctl.run("publish", "--qos=1", "jobs/long", "long 6");
+        Files.writeString(source, text.replace("KEEP_ALIVE = 30", "KEEP_ALIVE = 7"));
+        ctl.run("publish", "--qos=1", "jobs/long", "long 13");
         ctl.run("publish", "--qos=1", "jobs/poison", "poison never");
 
         try (ManagedProcess killed = start(example)) {

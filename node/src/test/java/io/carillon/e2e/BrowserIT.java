@@ -106,7 +106,9 @@ final class BrowserIT {
         List<String> command = new ArrayList<>();
         command.add(InstalledProgram.find("node", "nodejs").toString());
         command.add(FOLDER.resolve("run.mjs").toString());
-        command.add(InstalledProgram.find("chromium", "chromium").toString());
+        command.add(
+                InstalledProgram.find("chromium-headless-shell", "chromium-headless-shell")
+                        .toString());
         command.add("http://127.0.0.1:" + pages.getAddress().getPort() + "/page.html");
         command.add("ws://%s:%d/mqtt".formatted(webSocket.host(), webSocket.port()));
         command.addAll(List.of(topic, clientId));

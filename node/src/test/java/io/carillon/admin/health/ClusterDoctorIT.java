@@ -1,5 +1,6 @@
 package io.carillon.admin.health;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.e2e.client.ClientKind;
@@ -53,7 +54,7 @@ final class ClusterDoctorIT {
         Carillonctl ctl = new Carillonctl(first.adminAddress(), home);
         ctl.expect("DefaultAllow \\(\\S+, \\S+, \\S+\\)", "doctor", "--fail-on=never");
         nodes.get(1).kill();
-        ctl.expect("CarillonNodeDown", "cluster", "status");
+        await().untilAsserted(() -> ctl.expect("CarillonNodeDown", "cluster", "status"));
         nodes.get(2).kill();
         first.await(
                 "the warning", () -> ctl.run("cluster", "status").contains("CarillonNoMajority"));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("programs")
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(5) // the other heavy classes wait for it
 final class ConsoleIT {
     private static final long MINUTES_MAX = 15;
 
@@ -65,7 +67,11 @@ final class ConsoleIT {
                         .directory(Path.of("src/test/browser").toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
-        npm.environment().put("CHROMIUM", InstalledProgram.find("chromium", "chromium").toString());
+        npm.environment()
+                .put(
+                        "CHROMIUM",
+                        InstalledProgram.find("chromium-headless-shell", "chromium-headless-shell")
+                                .toString());
         npm.environment().putAll(variables);
         Process run = npm.start();
         if (!run.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {

@@ -122,7 +122,7 @@ final class DeviceTokenTest extends AccessFixture {
             }
         }
         try (UserClient ann = client("ann", token("ann"), 0)) {
-            Date soon = Date.from(Instant.now().plusSeconds(2));
+            Date soon = Date.from(Instant.now().plusSeconds(6));
             ann.renew(provider.sign(provider.claims("ann").expirationTime(soon))).expectRenewed();
             assertEquals(ReasonCode.MAXIMUM_CONNECT_TIME, ann.expect(Disconnect.class).reason());
         }

@@ -1,6 +1,7 @@
 package io.carillon.admin.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,7 +74,7 @@ final class OfflineAccessTest extends AccessFixture {
                 ok("PUT users/" + user, "{'generateSecret':true,'groups':['doors']}")
                         .get("secret")
                         .getAsString();
-        int seconds = user.equals("kept") ? 5 : 4;
+        int seconds = user.equals("kept") ? 9 : 8;
         Will will =
                 new Will(
                         Message.of(Topic.of(user), new byte[] {1}),
@@ -84,6 +85,12 @@ final class OfflineAccessTest extends AccessFixture {
         try (Probe client = new Probe(mqtt(), connectPacket(user, secret, will))) {
             assertTrue(client.publish("$delayed/" + seconds + "/" + user, false));
         }
+        // The will is pending only once the shard has seen the disconnect.
+        await().until(
+                        () ->
+                                ok("GET clients/" + user, "")
+                                        .getAsJsonObject("session")
+                                        .has("awaySince"));
     }
 
     private RawConnection resume(String id, String secret) throws IOException {
