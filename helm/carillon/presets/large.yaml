@@ -1,5 +1,5 @@
-# Five nodes on five hosts, tolerating two failures, for up to a million connections each. For the required host
-# settings, see docs/kubernetes.md#a-million-connections.
+# Five nodes on five hosts, tolerating two failures. See docs/kubernetes.md#sizing for the capacity, and
+# docs/kubernetes.md#a-million-connections for the required host settings.
 replicaCount: 5
 cluster: {replicas: 5}
 resources:
@@ -8,5 +8,6 @@ resources:
 persistence: {size: 200Gi}
 antiAffinity: hard
 config:
+  # Leaves room for the clients of two failed nodes.
   mqtt: {maxConnections: 1000000}
-  storage: {blockCache: 1GiB}
+  storage: {blockCache: 256MiB}

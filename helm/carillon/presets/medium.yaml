@@ -1,4 +1,4 @@
-# Three nodes on three hosts, for 100,000 connections each, with capacity to absorb the clients of a failed node.
+# Three nodes on three hosts. See docs/kubernetes.md#sizing for the capacity.
 replicaCount: 3
 resources:
   requests: {cpu: 2, memory: 4Gi}
@@ -6,4 +6,5 @@ resources:
 persistence: {size: 50Gi}
 antiAffinity: hard
 config:
+  # Leaves room for the clients of a failed node.
   mqtt: {maxConnections: 200000}

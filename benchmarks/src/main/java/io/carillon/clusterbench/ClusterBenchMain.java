@@ -3,6 +3,7 @@ package io.carillon.clusterbench;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.bench.report.Machine;
 import io.carillon.compare.Project;
+import io.carillon.release.Version;
 import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,10 +73,11 @@ public final class ClusterBenchMain implements Callable<Integer> {
         Machine machine = Machine.here();
         return """
 
-                %s, %d cores of %s, %s, %s. All nodes and the load generator run on this machine,
+                Carillon %s, %s, %d cores of %s, %s, %s. All nodes and the load generator run on this machine,
                 over loopback.
                 """
                 .formatted(
+                        Version.WITH_COMMIT,
                         Instant.now().truncatedTo(ChronoUnit.SECONDS),
                         machine.cores(),
                         machine.processor(),

@@ -56,7 +56,7 @@ final class BrokerSetups {
                 "carillon",
                 () ->
                         new CarillonSetup(project.work(), "carillon", project.carillon(), List.of())
-                                .broker(Version.TEXT));
+                                .broker(Version.WITH_COMMIT));
         setups.put("artemis", this::artemis);
         setups.put("flashmq", this::flashMq);
         setups.put("hivemq", this::hiveMq);

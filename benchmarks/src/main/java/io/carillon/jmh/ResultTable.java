@@ -1,5 +1,6 @@
 package io.carillon.jmh;
 
+import io.carillon.release.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,9 @@ record ResultTable(List<String> lines) {
                 List.of(
                         "# Single operations",
                         "",
-                        "Java "
+                        "Carillon "
+                                + Version.WITH_COMMIT
+                                + ", Java "
                                 + Runtime.version()
                                 + ", "
                                 + Runtime.getRuntime().availableProcessors()

@@ -6,6 +6,7 @@ import io.carillon.bench.report.Machine;
 import io.carillon.compare.MarkdownTable;
 import io.carillon.compare.Medians;
 import io.carillon.compare.Project;
+import io.carillon.release.Version;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -101,9 +102,13 @@ public final class SinkBenchMain implements Callable<Integer> {
         }
         Machine machine = Machine.here();
         String page =
-                "<!-- Written by benchmarks/sinks. -->%n%d cores of %s, %s. Generator and targets run on this machine. Medians and ranges of three rounds.%n%n%s"
+                "<!-- Written by benchmarks/sinks. -->%nCarillon %s on %d cores of %s, %s. Generator and targets run on this machine. Medians and ranges of three rounds.%n%n%s"
                         .formatted(
-                                machine.cores(), machine.processor(), machine.jdk(), table.text());
+                                Version.WITH_COMMIT,
+                                machine.cores(),
+                                machine.processor(),
+                                machine.jdk(),
+                                table.text());
         System.out.print(page);
         if (!results.isEmpty()) {
             Files.writeString(Path.of(results), page);
