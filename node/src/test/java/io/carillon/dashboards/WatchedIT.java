@@ -56,7 +56,7 @@ final class WatchedIT {
     private static final Pattern UNUSED =
             Pattern.compile("carillon_(certificate|crl|api_token|identity_provider|bridge)_");
 
-    /** With an idle sink and work queue, so that their series exist. */
+    /** With an idle sink, work queue and stream, so that their series exist. */
     @RegisterExtension
     static final RunningCluster THREE =
             RunningCluster.onLoopback(
@@ -64,6 +64,7 @@ final class WatchedIT {
                     "canary.enabled=true",
                     "canary.interval=1s",
                     "workQueues.idle.filter=idle/#",
+                    "streams.idle.filter=idle/#",
                     "sinks.idle.topics=idle/#",
                     "sinks.idle.http.url=http://<host>:" + HTTP_PORT + "/idle");
 

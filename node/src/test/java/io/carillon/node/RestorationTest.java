@@ -126,6 +126,31 @@ final class RestorationTest {
         assertTrue(restoreCluster(file).contains("already restored"));
     }
 
+    @Test
+    void aRecreatedStreamRestoresIntoOtherShardsWithItsDefinition() throws Exception {
+        String[] create = {"stream", "create", "s", "--set", "filter=state"};
+        Path file;
+        try (Broker broker = start()) {
+            ctl(broker).expect("Created", create);
+            retain(broker, "deleted");
+            ctl(broker).expect("Deleted", "stream", "delete", "s", "--force");
+            ctl(broker).expect("Created", create);
+            retain(broker, "before");
+            file = backUp(broker);
+        }
+        data = data.resolve("new");
+        shards = 5;
+        restoreCluster(file);
+        try (Broker broker = start()) {
+            retain(broker, "after");
+            ctl(broker).expect("\\A.*before.*\n.*after.*\nexit", "stream", "read", "s");
+            ctl(broker).expect("Deleted", "stream", "delete", "s", "--force");
+            ctl(broker).expect("No streams", "stream", "list");
+            ctl(broker).expect("Created", create);
+            ctl(broker).expect("\\Aexit", "stream", "read", "s");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void thePasswordFileIsLeftAsItIs(boolean nodeBackup) throws Exception {

@@ -22,9 +22,16 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
     private static final long WAIT_SECONDS = 30;
     private static final long WAIT_SECONDS_MAX = 600;
 
-    /** The sum over the nodes that respond. */
+    /** The sum over the nodes that respond. For a stream, it waits briefly for every shard. */
     ConnectorQueues inspect() {
-        return sum(nodes.ask(step(ConnectorStep.Action.INSPECT)).answers().values());
+        NodeFanOut.Said responses =
+                nodes.askWhile(step(ConnectorStep.Action.INSPECT), Rollout::lacksShards);
+        return sum(responses.answers().values());
+    }
+
+    private static boolean lacksShards(NodeFanOut.Said responses) {
+        ConnectorQueues sum = sum(responses.answers().values());
+        return sum.getQueues() < sum.getShards();
     }
 
     /** Returns the nodes on which the change is not known to be in effect. */
