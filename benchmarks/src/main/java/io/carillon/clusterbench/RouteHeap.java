@@ -1,6 +1,7 @@
 package io.carillon.clusterbench;
 
 import io.carillon.compare.Project;
+import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 final class RouteHeap {
     private static final int SHARDS = 16;
+    private static final int BATCH = 100;
     private static final int WARM_UP_DEVICES = 200;
 
     /** Routes reach Hazelcast up to a second late. */
@@ -64,7 +66,7 @@ final class RouteHeap {
             long before = heapAfterConnecting(WARM_UP_DEVICES, clean);
             long after = heapAfterConnecting(devices, clean);
             page.note(
-                    "%,d %s sessions with three filters of their own: %d bytes each on another node"
+                    "%,d %s sessions with three filters: %d bytes each on another node"
                             .formatted(
                                     devices,
                                     clean ? "clean" : "persistent",
@@ -74,12 +76,8 @@ final class RouteHeap {
 
     private long heapAfterConnecting(int devices, boolean clean)
             throws IOException, InterruptedException {
-        int target = clients.size() + devices;
-        while (clients.size() < target) {
-            String id = "device-" + nextDevice++;
-            if (!observerShards.contains(ShardHash.shardOf(id, SHARDS))) {
-                connect(id, clean);
-            }
+        for (int i = 0; i < devices; i += BATCH) {
+            connectBatch(clean);
         }
         Thread.sleep(SETTLE_MILLIS);
         if (!shardsOf(observer).equals(observerShards)) {
@@ -88,22 +86,35 @@ final class RouteHeap {
         return Footprint.heapBytes(observer.pid());
     }
 
+    private void connectBatch(boolean clean) throws IOException {
+        int first = clients.size();
+        while (clients.size() < first + BATCH) {
+            String id = "device-" + nextDevice++;
+            if (!observerShards.contains(ShardHash.shardOf(id, SHARDS))) {
+                connect(id, clean);
+            }
+        }
+        for (BlockingClient client : clients.subList(first, clients.size())) {
+            client.expect(Connack.class);
+            Suback suback = client.expect(Suback.class);
+            if (suback.reasons().stream().anyMatch(ReasonCode::isError)) {
+                throw new HarnessException("a device could not subscribe: " + suback);
+            }
+        }
+    }
+
     private void connect(String id, boolean clean) throws IOException {
         BlockingClient client =
                 new BlockingClient(nodes.node(clients.size() % 2).mqtt(), MqttVersion.V5);
         clients.add(client);
         ConnectProperties properties = ConnectProperties.expiringAfter(clean ? 0 : 3_600);
-        client.connect(new Connect(MqttVersion.V5, id, true, 0, null, null, null, properties));
+        client.send(new Connect(MqttVersion.V5, id, true, 0, null, null, null, properties));
         SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
         List<Subscribe.Request> filters =
-                Stream.of("/cmd/#", "/config", "/ota/+")
-                        .map(suffix -> new Subscribe.Request("fleet/" + id + suffix, options))
+                Stream.of("dev/" + id + "/cmd/#", "dev/" + id + "/config", "fleet/all")
+                        .map(filter -> new Subscribe.Request(filter, options))
                         .toList();
         client.send(new Subscribe(1, filters, 0, UserProperties.NONE));
-        Suback suback = client.expect(Suback.class);
-        if (suback.reasons().stream().anyMatch(ReasonCode::isError)) {
-            throw new HarnessException(id + " could not subscribe: " + suback);
-        }
     }
 
     private static List<Integer> shardsOf(ClusterNode node) {

@@ -11,9 +11,11 @@ import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
+import io.carillon.shard.lifecycle.DeferredSessions;
 import io.carillon.shard.lifecycle.ReattachBarrier;
 import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
@@ -78,7 +80,7 @@ final class Leadership {
 
     private @Nullable Iterator<Client> unloading;
 
-    /** Serves nothing until {@link #loadSlice} has loaded all that is stored. */
+    /** Serves nothing until {@link #loadSlice} has read all that is stored. */
     Leadership(ShardContext context, StreamClient streamClient) {
         this.context = context;
         this.journal = context.journal();
@@ -123,7 +125,11 @@ final class Leadership {
                 || loader.loadSlice();
     }
 
-    /** All sessions are loaded: asks the nodes to announce their connections. */
+    DeferredSessions deferred() {
+        return sessions.deferred();
+    }
+
+    /** All sessions are read: asks the nodes to announce their connections. */
     void awaitReattach() {
         attachments.lead(loader.newestAttachment());
         workQueues.tick();
@@ -252,6 +258,9 @@ final class Leadership {
     private void tick() {
         context.schedule(TICK_MILLIS, this::tick);
         attachments.tick();
+        if (!deferred().isFinished()) {
+            return; // the rest takes an absent session for an evicted one
+        }
         queueRounds.tick();
         budget.tick();
         if (journal.takesMore()) {
@@ -276,6 +285,7 @@ final class Leadership {
     // The clients' side; each on the shard's loop.
 
     void attach(AttachRequest request) {
+        deferred().load(request.clientId());
         if (journal.isPaused()) {
             request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
         } else if (WorkQueueSpec.isWorker(request.clientId())) {
@@ -430,6 +440,11 @@ final class Leadership {
     }
 
     // The router's side; each on the shard's loop.
+
+    void receive(ShardMessage message, @Nullable Receipt receipt) {
+        deferred().loadSubscribers(message.publication().message().topic());
+        intake.receive(message, receipt);
+    }
 
     PublishIntake intake() {
         return intake;

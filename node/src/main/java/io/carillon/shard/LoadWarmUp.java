@@ -17,6 +17,7 @@ final class LoadWarmUp {
     private final ShardSite site;
     private @Nullable Leadership scratch;
     private int slices;
+    private boolean reading = true;
 
     private LoadWarmUp(ShardSite site) {
         this.site = site;
@@ -32,7 +33,8 @@ final class LoadWarmUp {
                 scratch =
                         new Leadership(site.context(new Epoch(1, 1), site.loop()), site.streams());
             }
-            return scratch.loadSlice() && ++slices < SLICES_MAX;
+            reading = reading && scratch.loadSlice() && slices < SLICES_MAX * 3 / 4;
+            return (reading || scratch.deferred().loadSlice()) && ++slices < SLICES_MAX;
         } catch (RuntimeException e) { // a follower's state may be replaced meanwhile
             LOG.debug("warm-up with shard {} ended early", site.number(), e);
             return false;

@@ -54,6 +54,9 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     private @Nullable RuntimeException loadFailure;
 
+    /** From the start of a load until no session is deferred. Any thread. */
+    private volatile boolean incomplete;
+
     /** One that is over; its sessions are in the trie until that knows them to be elsewhere. */
     private @Nullable Leadership leaving;
 
@@ -114,6 +117,7 @@ final class Shard implements ShardMachine<ShardRecord> {
             follow("a new term has begun");
         }
         inbox.hold();
+        incomplete = true;
         afterLoad = null;
         if (leaving == null) {
             load(epoch);
@@ -173,13 +177,45 @@ final class Shard implements ShardMachine<ShardRecord> {
         leadership = loaded;
         inbox.release();
         loaded.awaitReattach();
-        site.routeAnnouncer().restored(site.number());
+        if (loaded.deferred().isEmpty()) {
+            finishLoad(loaded);
+        } else {
+            // Behind the first requests that have waited.
+            site.loop()
+                    .execute(
+                            () ->
+                                    Slices.run(
+                                            site.loop(),
+                                            "background load of shard " + site.number(),
+                                            () ->
+                                                    loaded.equals(leadership)
+                                                            && loadDeferred(loaded)));
+        }
         if (afterLoad != null) {
             afterLoad.accept(loaded);
         }
         if (begun) {
             loaded.begin();
         }
+    }
+
+    private boolean loadDeferred(Leadership leader) {
+        try {
+            if (leader.deferred().loadSlice()) {
+                return true;
+            }
+        } catch (RuntimeException e) {
+            loadFailed(e);
+            return false;
+        }
+        finishLoad(leader);
+        return false;
+    }
+
+    private void finishLoad(Leadership leader) {
+        incomplete = false;
+        site.routeAnnouncer().restored(site.number());
+        leader.deferred().finish();
     }
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
@@ -210,6 +246,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         leadership = null;
         if (ended != null) {
             ended.end(reason);
+            ended.deferred().finish();
             leaving = ended;
             site.routeAnnouncer()
                     .resign(site.number(), () -> site.loop().execute(() -> leave(ended)));
@@ -283,7 +320,7 @@ final class Shard implements ShardMachine<ShardRecord> {
     <T extends @Nullable Object> CompletableFuture<T> call(
             BiConsumer<Leadership, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        post(
+        postWhenLoaded(
                 leader -> {
                     try {
                         task.accept(leader, answer);
@@ -313,6 +350,22 @@ final class Shard implements ShardMachine<ShardRecord> {
                 });
     }
 
+    /** The same once no session is deferred; other requests may overtake it until then. */
+    void postWhenLoaded(Consumer<Leadership> ifLeader, Runnable otherwise) {
+        post(
+                leader ->
+                        leader.deferred()
+                                .whenFinished(
+                                        () -> {
+                                            if (leader.equals(leadership)) {
+                                                ifLeader.accept(leader);
+                                            } else {
+                                                otherwise.run();
+                                            }
+                                        }),
+                otherwise);
+    }
+
     /** Runs the task on the shard's loop if this node leads, else tells the receipt. Any thread. */
     void post(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
         inbox.execute(request(receipt, ifLeader));
@@ -320,18 +373,22 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     /**
      * The same for a message. Each shard stores its own copy, so a burst of large ones for many
-     * shards would fill the log before backpressure reaches the publisher: they wait for it.
+     * shards would fill the log before backpressure reaches the publisher: they wait for it. A
+     * message for many deferred sessions waits while they are loaded in slices.
      */
     void post(Message message, @Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
+        boolean large = receipt != null && message.bytes() >= LARGE_MESSAGE_BYTES;
         inbox.execute(
                 request(receipt, ifLeader),
-                receipt == null || message.bytes() < LARGE_MESSAGE_BYTES
-                        ? null
-                        : () ->
-                                leadership != null
-                                        && site.log().congested()
-                                        && site.trie().match(message.topic()).deliveryLoops().length
-                                                > 2);
+                large || incomplete ? () -> mustWait(message, large) : null);
+    }
+
+    private boolean mustWait(Message message, boolean large) {
+        return leadership != null
+                && (leadership.deferred().loadSubscriberSlice(message.topic())
+                        || (large
+                                && site.log().congested()
+                                && site.trie().match(message.topic()).deliveryLoops().length > 2));
     }
 
     private Runnable request(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {

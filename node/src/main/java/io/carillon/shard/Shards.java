@@ -174,7 +174,7 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     /** Runs the task once the shard has loaded its sessions, or is not led here. */
     public void whenLoaded(int number, Runnable task) {
-        shards[number].post(_ -> task.run(), task);
+        shards[number].postWhenLoaded(_ -> task.run(), task);
     }
 
     /** Prepares this process for a fast first load, using an open replica. */
@@ -295,7 +295,7 @@ public final class Shards implements SessionOwner, RetainedSource {
      * here, or stops being so.
      */
     public void confirm(int number, Runnable then) {
-        shards[number].post(leader -> leader.confirm(then), () -> {});
+        shards[number].postWhenLoaded(leader -> leader.confirm(then), () -> {});
     }
 
     @Override
@@ -344,7 +344,7 @@ public final class Shards implements SessionOwner, RetainedSource {
         shards[number].post(
                 shardMessage.publication().message(),
                 receipt,
-                leader -> leader.intake().receive(shardMessage, receipt));
+                leader -> leader.receive(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */

@@ -17,6 +17,10 @@ import io.carillon.loop.Loop;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.TopicTrie;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -43,6 +47,10 @@ public final class Routes implements RouteAnnouncer {
     private final Mailbox mailbox;
     private final Outgoing outgoing;
     private final TopicTrie trie;
+
+    /** By shard that is still loading: barriers, which can begin only when it announces. */
+    private final Map<Integer, List<Runnable>> earlyBarriers = new HashMap<>();
+
     private @Nullable Interest interest;
     private volatile LongSupplier leaseTermMillis = FailureTimeout.DEFAULT::millis;
     private Executor answers = Runnable::run;
@@ -177,15 +185,21 @@ public final class Routes implements RouteAnnouncer {
 
     @Override
     public void await(int shard, Runnable task) {
-        mailbox.add(
+        mailbox.add(() -> barrier(shard, task));
+    }
+
+    private void barrier(int shard, Runnable task) {
+        List<Runnable> early = earlyBarriers.get(shard);
+        if (early != null) {
+            early.add(task);
+            return;
+        }
+        Announcer announcer = announcer(shard);
+        reached(
                 () -> {
-                    Announcer announcer = announcer(shard);
-                    reached(
-                            () -> {
-                                if (announcer.speaks()) {
-                                    task.run();
-                                }
-                            });
+                    if (announcer.speaks()) {
+                        task.run();
+                    }
                 });
     }
 
@@ -212,18 +226,28 @@ public final class Routes implements RouteAnnouncer {
     public void lead(int shard, Epoch epoch) {
         InterestSource source = new InterestSource.OfShard(new ShardId(shard));
         int party = DeliveryLoops.partyOf(shard);
-        mailbox.add(() -> outgoing.announcer(party, interest().speakFor(source, epoch)));
+        mailbox.add(
+                () -> {
+                    outgoing.announcer(party, interest().speakFor(source, epoch));
+                    earlyBarriers.put(shard, new ArrayList<>());
+                });
     }
 
     @Override
     public void restored(int shard) {
-        mailbox.add(() -> announcer(shard).begin());
+        mailbox.add(
+                () -> {
+                    announcer(shard).begin();
+                    Objects.requireNonNull(earlyBarriers.remove(shard))
+                            .forEach(task -> barrier(shard, task));
+                });
     }
 
     @Override
     public void resign(int shard, Runnable then) {
         mailbox.add(
                 () -> {
+                    earlyBarriers.remove(shard);
                     announcer(shard).resign(then);
                     outgoing.announcer(DeliveryLoops.partyOf(shard), null);
                 });

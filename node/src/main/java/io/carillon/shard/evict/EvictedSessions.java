@@ -99,7 +99,8 @@ public final class EvictedSessions {
         Set<SummaryPage.Fingerprint> known =
                 new HashSet<>(summary.of(subscriber.session().row().session()));
         for (Subscription each : subscriber.session().subscriptions().values()) {
-            SummaryPage.Fingerprint filter = SummaryPage.Fingerprint.of(each.filter());
+            SummaryPage.Fingerprint filter =
+                    known.isEmpty() ? null : SummaryPage.Fingerprint.of(each.filter());
             if (filter != null && known.contains(filter)) {
                 shard.trie().subscribeSummarized(subscriber, each);
             } else {

@@ -55,6 +55,10 @@ public final class LoadedFanOut implements NamedTask {
         this.broadcasts = new Broadcasts(shard, store, EvictedKeys.LOADED_BROADCAST);
     }
 
+    public boolean isIdle() {
+        return broadcasts.pending().isEmpty();
+    }
+
     /** Sets what adds one queue entry. */
     public void writeWith(BiConsumer<Publication, Target> entryWriter) {
         writer = entryWriter;

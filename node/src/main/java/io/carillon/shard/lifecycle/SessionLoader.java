@@ -3,6 +3,7 @@ package io.carillon.shard.lifecycle;
 import io.carillon.record.SessionRow;
 import io.carillon.record.SubscriptionRow;
 import io.carillon.session.DurableSession;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.StateReader;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the sessions of a shard that are not evicted, in slices when a leadership begins. Opens no
- * queue.
+ * queue, and leaves connected sessions to {@link DeferredSessions}.
  */
 public final class SessionLoader {
     // Clients wait for the load, so it gets most of a busy loop's time.
@@ -41,7 +42,7 @@ public final class SessionLoader {
     private final Deque<BooleanSupplier> phases = new ArrayDeque<>();
 
     /** By session number; only during the load. */
-    private Map<Long, Client> loaded = new HashMap<>();
+    private Map<Long, DurableSession> loaded = new HashMap<>();
 
     private List<SessionRow> over = new ArrayList<>();
     private long newestAttachment;
@@ -116,10 +117,17 @@ public final class SessionLoader {
 
     private void restoreRow(SessionRow row, @Nullable DurableSession session) {
         newestAttachment = Math.max(newestAttachment, row.attachment());
+        sessions.deferred().load(row.clientId()); // a client's rows are compared below
         if (session != null) {
-            Client client = client(row);
-            sessions.restore(client, session);
-            loaded.put(row.session(), client);
+            loaded.put(row.session(), session);
+            if (mayDefer(row)) {
+                sessions.deferred().add(session);
+                session.subscriptions()
+                        .values()
+                        .forEach(each -> sessions.deferred().index(row.clientId(), each.filter()));
+            } else {
+                sessions.restore(client(row), session);
+            }
         } else if (!row.durable() && row.live() && shard.settings().isClustered()) {
             restoreWill(row);
         } else if (!row.durable() && !row.hasWill()) {
@@ -129,20 +137,36 @@ public final class SessionLoader {
         }
     }
 
+    /** An inherited broadcast finds its receivers in the trie, so all have to be there. */
+    private boolean mayDefer(SessionRow row) {
+        return row.live()
+                && shard.settings().isClustered()
+                && QueueKind.isEvictable(row.clientId())
+                && !shard.clients().containsKey(row.clientId())
+                && sessions.evicted().loadedFanOut().isIdle();
+    }
+
     private void restoreSubscription(SubscriptionRow row, long number) {
-        Client client = restoreTo(session -> session.restore(row), number);
+        DurableSession session = loaded.get(number);
+        Client client = restoreTo(each -> each.restore(row), number);
         if (client != null) {
             shard.trie().subscribe(client.requireSubscriber(), row.subscription());
+        } else if (session != null) {
+            sessions.deferred().index(session.row().clientId(), row.subscription().filter());
         }
     }
 
-    /** Returns the session's client, or null if the session has ended. */
+    /** Returns the session's client, or null if the session is deferred or has ended. */
     private @Nullable Client restoreTo(Consumer<DurableSession> change, long number) {
-        Client client = loaded.get(number);
-        if (client == null || client.session == null || client.session.row().session() != number) {
+        DurableSession session = loaded.get(number);
+        if (session == null) {
             return null;
         }
-        change.accept(client.session);
+        change.accept(session);
+        Client client = shard.clients().get(session.row().clientId());
+        if (client == null || !session.equals(client.session)) {
+            return null;
+        }
         shard.sessionQuota().count(client);
         return client;
     }

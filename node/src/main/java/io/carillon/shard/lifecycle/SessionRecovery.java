@@ -70,7 +70,11 @@ public final class SessionRecovery {
     public void awaitAnnouncements() {
         int wait = ++waits;
         if (shard.settings().isClustered()) {
-            shard.schedule(shard.settings().reattachMillis(), () -> endUnannounced(wait));
+            shard.schedule(
+                    shard.settings().reattachMillis(),
+                    () ->
+                            sessions.deferred()
+                                    .whenFinished(() -> shard.later(() -> endUnannounced(wait))));
         } else {
             endUnannounced(wait);
         }

@@ -38,6 +38,7 @@ public final class Sessions implements EvictedSessions.Host {
     private final HoldingQueues holding;
     private final SessionCleanup cleanup;
     private final EvictedSessions evicted;
+    private final DeferredSessions deferred = new DeferredSessions(this::adopt);
     private final SessionExpiry expiry;
     private final OfflineMembers offlineMembers;
     private final Set<Client> sinks = new LinkedHashSet<>();
@@ -58,7 +59,7 @@ public final class Sessions implements EvictedSessions.Host {
 
     /** Durable sessions, their clients connected or not. */
     public long count() {
-        return count + evicted.store().totals().sessions();
+        return evicted.store().totals().sessions() + count + deferred.size();
     }
 
     public HoldingQueues holding() {
@@ -69,8 +70,13 @@ public final class Sessions implements EvictedSessions.Host {
         return evicted;
     }
 
-    /** The client, loaded first if its session is evicted; null if it is unknown. */
+    public DeferredSessions deferred() {
+        return deferred;
+    }
+
+    /** The client, loaded first if its session is deferred or evicted; null if it is unknown. */
     public @Nullable Client find(String clientId) {
+        deferred.load(clientId);
         Client client = shard.clients().get(clientId);
         if (client == null) {
             return evicted.load(clientId);

@@ -214,6 +214,19 @@ class RoutesTest {
         assertEquals(List.of("node node-0"), b.receivers("a"));
     }
 
+    @Test
+    void aBarrierOfALoadingShardWaitsForItsRoutes() {
+        List<List<String>> seen = new ArrayList<>();
+        a.routes.lead(1, new Epoch(1, 1));
+        a.trie.subscribe(new TestSession(LOOP, "dora"), subscription("t"));
+        a.routes.await(1, () -> seen.add(b.receivers("t")));
+        cluster.settle();
+        assertEquals(List.of(), seen);
+        a.routes.restored(1);
+        cluster.settle();
+        assertEquals(List.of(List.of("shard 1")), seen);
+    }
+
     /** A storm of subscriptions is few tasks for the cluster loop. */
     @Test
     void manyChangesAreOneTask() {

@@ -1,0 +1,140 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.DurableSession;
+import io.carillon.topic.FilterShape;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connected sessions whose rows a new leader has read, but that are not yet among its clients, in
+ * the trie or announced. Each is loaded when its client or a message needs it, and the rest in the
+ * background. On the shard's loop.
+ */
+public final class DeferredSessions {
+    /** Sessions and subscriptions that one task loads. */
+    private static final int SLICE = 2_048;
+
+    private static final int SHAPES_MAX = 64;
+
+    private final Consumer<DurableSession> host;
+    private LinkedHashMap<String, DurableSession> byClientId = new LinkedHashMap<>();
+    private Map<String, Subscribed> byFilter = new HashMap<>();
+    private final Set<FilterShape> shapes = new LinkedHashSet<>();
+
+    /** Bounded like the requests that the shard's inbox holds during a load. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    private boolean finished;
+
+    /** A linked list, because most filters have one subscriber. */
+    private record Subscribed(String clientId, @Nullable Subscribed next) {}
+
+    DeferredSessions(Consumer<DurableSession> host) {
+        this.host = host;
+    }
+
+    int size() {
+        return byClientId.size();
+    }
+
+    void add(DurableSession session) {
+        byClientId.put(session.row().clientId(), session);
+    }
+
+    /** Lets messages find a session by this filter, or else loads the session. */
+    void index(String clientId, TopicFilter filter) {
+        FilterShape shape = filter.text().startsWith("$") ? null : FilterShape.of(filter);
+        if (shape == null || (shapes.size() == SHAPES_MAX && !shapes.contains(shape))) {
+            load(clientId);
+        } else {
+            shapes.add(shape);
+            byFilter.compute(filter.text(), (_, others) -> new Subscribed(clientId, others));
+        }
+    }
+
+    /** Loads the session if it is deferred; returns the work done, in the unit of a slice. */
+    public int load(String clientId) {
+        DurableSession session = byClientId.remove(clientId);
+        if (session == null) {
+            return 0;
+        }
+        host.accept(session);
+        return 1 + session.subscriptions().size();
+    }
+
+    /** Loads all subscribers of a topic. */
+    public void loadSubscribers(Topic topic) {
+        loadSubscribers(topic, Long.MAX_VALUE);
+    }
+
+    /** Loads the next subscribers of a topic; returns true if more are left. */
+    public boolean loadSubscriberSlice(Topic topic) {
+        return loadSubscribers(topic, SLICE);
+    }
+
+    private boolean loadSubscribers(Topic topic, long workMax) {
+        if (byClientId.isEmpty()) {
+            return false;
+        }
+        long work = 0;
+        for (FilterShape shape : shapes) {
+            String filter = shape.filterFor(topic);
+            if (filter == null) {
+                continue;
+            }
+            for (Subscribed each = byFilter.remove(filter); each != null; each = each.next()) {
+                if (work >= workMax) {
+                    byFilter.put(filter, each);
+                    return true;
+                }
+                work += load(each.clientId());
+            }
+        }
+        return false;
+    }
+
+    /** Loads the next sessions; returns true if more are left. */
+    public boolean loadSlice() {
+        int work = 0;
+        while (work < SLICE && !byClientId.isEmpty()) {
+            work += load(byClientId.firstEntry().getKey());
+        }
+        return !byClientId.isEmpty();
+    }
+
+    public boolean isEmpty() {
+        return byClientId.isEmpty();
+    }
+
+    public boolean isFinished() {
+        return finished;
+    }
+
+    /** Runs the task after {@link #finish}. */
+    public void whenFinished(Runnable task) {
+        if (finished) {
+            task.run();
+        } else {
+            waiting.add(task);
+        }
+    }
+
+    /** All are loaded, or the leadership has ended. */
+    public void finish() {
+        finished = true;
+        byClientId = new LinkedHashMap<>();
+        byFilter = new HashMap<>();
+        List<Runnable> tasks = List.copyOf(waiting);
+        waiting.clear();
+        tasks.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,229 @@
+package io.carillon.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.loop.ManualClock;
+import io.carillon.loop.ManualLoop;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.publish.NoPublisher;
+import io.carillon.record.Principal;
+import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.ShardSize;
+import io.carillon.topic.TopicTrie;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** A new leader serves before it has loaded all connected sessions. */
+class DeferredSessionsTest {
+    private static final int DEVICES = 2_000;
+    private static final long REATTACH_MILLIS = 3_000;
+    private static final Principal USER = Principal.user("user");
+
+    private final ManualClock clock = new ManualClock(TestNode.START_MILLIS);
+    private final ManualLoop loop = new ManualLoop("shard-0", clock);
+    private final ManualLoop committer = new ManualLoop("log-0", clock);
+    private final TopicTrie trie = new TopicTrie();
+    private final FickleLog log = new FickleLog(loop, committer);
+    private final ShardMetrics metrics = new ShardMetrics();
+    private final List<FakeChannel> channels = new ArrayList<>();
+    private final Shards shards =
+            Shards.of(
+                    1,
+                    List.of(loop),
+                    1,
+                    log,
+                    _ -> log.store,
+                    trie,
+                    RouteAnnouncer.NONE,
+                    NoPublisher::new,
+                    null,
+                    PublishRights.UNCHANGED,
+                    clock,
+                    TestNode.evicting(
+                            new ShardSettings(
+                                    TestNode.SETTINGS.queue(),
+                                    true,
+                                    100,
+                                    100,
+                                    1 << 20,
+                                    100_000,
+                                    REATTACH_MILLIS),
+                            DEVICES),
+                    metrics);
+
+    DeferredSessionsTest() {
+        var _ = shards.open();
+        shards.begin();
+        run();
+        for (int i = 0; i < DEVICES; i++) {
+            channels.add(attach(i));
+        }
+        run();
+        for (int i = 0; i < DEVICES; i++) {
+            subscribe(i, "dev/" + i + "/#");
+            subscribe(i, "all");
+        }
+        run();
+    }
+
+    @Test
+    void requestsLoadOnlyTheirOwnSessions() {
+        subscribe(3, "$share/g/jobs");
+        run();
+        elect();
+        TestNode.TestReceipt command = publish("dev/1999/cmd");
+        FakeChannel reattached = new FakeChannel();
+        reattached.attached(new Attached(channels.get(7).attachment(), true, true));
+        shards.reattach(
+                new ReattachRequest(
+                        "d7",
+                        USER,
+                        channels.get(7).attachment(),
+                        true,
+                        true,
+                        10,
+                        reattached,
+                        null));
+        FakeChannel reconnected = attach(8);
+        runRequests();
+        assertEquals(4, metrics.sessions.get());
+        assertEquals(1, trie.sharedSubscriptionCount());
+
+        publish("dev/7");
+        publish("dev/8");
+        run();
+        assertEquals(ReasonCode.SUCCESS, command.outcome());
+        assertEquals(3, metrics.queued.sum());
+        assertEquals(1, reattached.sent.size());
+        assertEquals(1, reconnected.sent.size());
+        assertEquals(DEVICES, metrics.sessions.get());
+        assertEquals(2L * DEVICES + 1, trie.subscriptionCount());
+    }
+
+    @Test
+    void aMessageForAllLoadsThemInSlices() {
+        elect();
+        TestNode.TestReceipt receipt = publish("all");
+        for (long before = 0; loop.runOne(); before = metrics.sessions.get()) {
+            assertTrue(metrics.sessions.get() - before < DEVICES / 2);
+        }
+        advance(10);
+        assertEquals(ReasonCode.SUCCESS, receipt.outcome());
+        assertEquals(DEVICES, metrics.queued.sum());
+    }
+
+    @Test
+    void anInheritedBroadcastFindsAllSessions() {
+        TestNode.TestReceipt receipt = publish("all");
+        while (receipt.outcome() == null) {
+            assertTrue(committer.runTurn() || loop.runTurn());
+        }
+        elect();
+        assertTrue(metrics.queued.sum() < DEVICES);
+        runRequests();
+        assertEquals(DEVICES, metrics.sessions.get());
+    }
+
+    @Test
+    void adminRequestsSeeAllSessions() {
+        elect();
+        CompletableFuture<Long> seen = shards.admin(0, _ -> metrics.sessions.get());
+        CompletableFuture<ShardSize> size = shards.size(0);
+        runRequests();
+        assertFalse(seen.isDone());
+        assertEquals(new ShardSize(DEVICES, 0), size.resultNow());
+        run();
+        assertEquals(DEVICES, seen.resultNow());
+    }
+
+    @Test
+    void anInterruptedLoadRespondsAndLeavesNothingBehind() {
+        elect();
+        CompletableFuture<Boolean> request = shards.admin(0, _ -> true);
+        runRequests();
+        log.lose();
+        run();
+        assertInstanceOf(NotLeader.class, request.exceptionNow());
+        assertEquals(0, trie.subscriptionCount());
+        assertEquals(0, metrics.sessionBytes.get());
+    }
+
+    @Test
+    void sessionsThatNoNodeReattachesExpireAlsoAfterASlowLoad() {
+        elect();
+        runRequests();
+        advance(REATTACH_MILLIS);
+        advance(61_000);
+        assertEquals(DEVICES, metrics.sessionsExpired.sum());
+    }
+
+    /** Returns while the new leader is still reading rows. */
+    private void elect() {
+        log.lose();
+        run();
+        log.win();
+        loop.runOne();
+    }
+
+    private void runRequests() {
+        AtomicBoolean done = new AtomicBoolean();
+        shards.runAfterQueued(0, () -> done.set(true));
+        while (!done.get()) {
+            assertTrue(loop.runOne());
+        }
+    }
+
+    private void advance(long millis) {
+        clock.advanceMillis(millis);
+        run();
+    }
+
+    private void run() {
+        boolean busy = true;
+        while (busy) {
+            busy = loop.runTurn() | committer.runTurn();
+        }
+        assertEquals(0, loop.failures() + committer.failures());
+    }
+
+    private FakeChannel attach(int device) {
+        FakeChannel channel = new FakeChannel();
+        shards.attach(new AttachRequest("d" + device, USER, false, 60, 10, null, channel));
+        return channel;
+    }
+
+    private void subscribe(int device, String filter) {
+        var granted =
+                new SubscribeCommand.Granted(TestClient.subscription(filter, QoS.AT_LEAST_ONCE));
+        shards.execute(
+                "d" + device,
+                channels.get(device).attachment(),
+                new SubscribeCommand(1, List.of(granted)));
+    }
+
+    private TestNode.TestReceipt publish(String topic) {
+        TestNode.TestReceipt receipt = new TestNode.TestReceipt();
+        Publication publication = TestNode.publication(topic, "x", QoS.AT_LEAST_ONCE, false);
+        shards.give(
+                0,
+                new ShardMessage(publication, new ShardMessage.Purpose.Matching(), null),
+                receipt);
+        return receipt;
+    }
+}
