@@ -177,15 +177,20 @@ final class DistributionIT {
                 Files.readString(Path.of("target/aot.log")));
     }
 
-    /** Java would optimize for what the training did, and be slow under load. */
+    /** The JVM replays the recorded tiers. With only tier 1, nodes would never be optimized. */
     @Test
-    void theCacheHoldsNoMethodProfiles() throws Exception {
+    void theCacheHoldsOptimizedMethodsOfTheBroker() throws Exception {
         String options = "-Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:+AOTPrintTrainingInfo";
         Outcome outcome = launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", options), "--version");
 
         assertTrue(
-                outcome.output.contains("TrainingData Dictionary\ncarillon "),
-                () -> String.join("\n", outcome.output.lines().limit(5).toList()));
+                outcome.output
+                        .lines()
+                        .anyMatch(
+                                line ->
+                                        line.startsWith("  C io/carillon/")
+                                                && line.contains("L4 ")),
+                Files.readString(Path.of("target/aot.log")));
     }
 
     @Test
