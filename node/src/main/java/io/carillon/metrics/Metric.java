@@ -178,6 +178,10 @@ public enum Metric {
             COUNTER,
             "queue.entered",
             "Messages that entered a stored queue of any kind, including moved ones"),
+    STREAM_READERS_OVERTAKEN(
+            COUNTER,
+            "stream.readers.overtaken",
+            "Times that retention removed messages ahead of a stream reader"),
     QUEUE_WITHHELD(
             COUNTER,
             "queue.withheld",

@@ -170,6 +170,7 @@ record Core(
                                                 .withStreams(DeclaredStreams.of(connectors))),
                         shardMetrics);
         all.set(shards);
+        access.access().reserveStreamPrefix(() -> !shards.features().streams().isEmpty());
         List<? extends DeliveryLoop> eventLoopDeliveries =
                 deployment.wrapEventLoops(deliveryLoops.deliveryLoops());
         ShardDelivery shardDelivery =

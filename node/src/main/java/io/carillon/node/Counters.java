@@ -82,6 +82,11 @@ final class Counters {
                         () ->
                                 deliveryLoops.count(NetCount.SHARED_REASSIGNED)
                                         + shards.sharedReassigned.sum())
+                .read(
+                        Metric.STREAM_READERS_OVERTAKEN,
+                        () ->
+                                deliveryLoops.count(NetCount.READERS_OVERTAKEN)
+                                        + shards.readersOvertaken.sum())
                 .read(Metric.CLIENTS_CONNECTED, clients)
                 .read(
                         Metric.DROPPED_SLOW_READER,

@@ -4,6 +4,7 @@ import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -65,6 +66,9 @@ final class SessionFields {
     private static final int SUBSCRIBE_IF_ABSENT = 82;
 
     private static final int RETAIN = 4;
+
+    /** Beside the QoS of a subscription: an offset follows. From feature level 3 on. */
+    private static final int STREAM = 4;
 
     private SessionFields() {}
 
@@ -261,15 +265,18 @@ final class SessionFields {
         out.putNumber(command.packetId()).putNumber(command.items().size());
         for (SubscribeCommand.Item item : command.items()) {
             switch (item) {
-                case SubscribeCommand.Granted(Subscription subscription) -> {
+                case SubscribeCommand.Granted(Subscription subscription, var start) -> {
                     SubscriptionOptions options = subscription.options();
                     out.putFlag(true)
                             .putText(subscription.filter().text())
-                            .putByte(options.maximumQos().level())
+                            .putByte(options.maximumQos().level() | (start == null ? 0 : STREAM))
                             .putFlag(options.noLocal())
                             .putFlag(options.retainAsPublished())
                             .putByte(options.retainHandling().level())
                             .putNumber(subscription.identifier());
+                    if (start != null) {
+                        out.putNumber(start.millis());
+                    }
                 }
                 case SubscribeCommand.Refused(var reason) ->
                         out.putFlag(false).putByte(reason.value());
@@ -285,20 +292,23 @@ final class SessionFields {
         for (int i = 0; i < count; i++) {
             items.add(
                     in.getFlag()
-                            ? new SubscribeCommand.Granted(getSubscription(in))
+                            ? getGranted(in)
                             : new SubscribeCommand.Refused(PacketFields.getReason(in)));
         }
         return new SubscribeCommand(packetId, items, kind == SUBSCRIBE_IF_ABSENT);
     }
 
-    private static Subscription getSubscription(FieldReader in) {
+    private static SubscribeCommand.Granted getGranted(FieldReader in) {
         TopicFilter filter = TopicFilter.of(in.getText());
+        int flags = in.getByte();
         SubscriptionOptions options =
                 new SubscriptionOptions(
-                        QoS.of(in.getByte()),
+                        QoS.of(flags & ~STREAM),
                         in.getFlag(),
                         in.getFlag(),
                         SubscriptionOptions.RetainHandling.of(in.getByte()));
-        return new Subscription(filter, options, in.getInt(0, Subscription.IDENTIFIER_MAX));
+        return new SubscribeCommand.Granted(
+                new Subscription(filter, options, in.getInt(0, Subscription.IDENTIFIER_MAX)),
+                (flags & STREAM) == 0 ? null : new StreamOffset(in.getNumber(0, Long.MAX_VALUE)));
     }
 }

@@ -21,6 +21,7 @@ public final class Rows {
     private static final int GROUPS = 4;
     private static final int SENT_MAX = 8;
     private static final int REPLAY = 1;
+    private static final int STREAM = 2;
 
     /** What an author usually takes beside its client id. */
     private static final int AUTHOR_BYTES = 24;
@@ -66,9 +67,15 @@ public final class Rows {
         row.putByte(options.retainHandling().level());
         row.putNumber(subscription.identifier());
         ReplayCursor replay = stored.replay();
+        boolean reads = !stored.stream().equals(StreamCursor.INITIAL);
+        if (replay != null || reads) {
+            row.putByte((replay == null ? 0 : REPLAY) | (reads ? STREAM : 0));
+        }
         if (replay != null) {
-            row.putByte(REPLAY);
             replay.putTo(row);
+        }
+        if (reads) {
+            stored.stream().putTo(row);
         }
         return row.toBytes();
     }
@@ -80,12 +87,16 @@ public final class Rows {
     public static SubscriptionRow decodeSubscriptionRow(String filter, byte[] value) {
         return RowFormat.read(
                 value,
-                row ->
-                        new SubscriptionRow(
-                                getSubscription(filter, row),
-                                row.atEnd() || (row.getByte() & REPLAY) == 0
-                                        ? null
-                                        : ReplayCursor.from(row)));
+                row -> {
+                    Subscription subscription = getSubscription(filter, row);
+                    int cursors = row.atEnd() ? 0 : row.getByte();
+                    return new SubscriptionRow(
+                            subscription,
+                            (cursors & REPLAY) == 0 ? null : ReplayCursor.from(row),
+                            (cursors & STREAM) == 0
+                                    ? StreamCursor.INITIAL
+                                    : StreamCursor.from(row));
+                });
     }
 
     private static Subscription getSubscription(String filter, FieldReader row) {

@@ -1,7 +1,6 @@
 package io.carillon.record;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
@@ -32,8 +31,7 @@ public sealed interface ShardRecord {
      */
     record SessionRemoved(long session, @Nullable List<RowChange> rows) implements ShardRecord {}
 
-    record SubscriptionSaved(long session, Subscription subscription, @Nullable ReplayCursor replay)
-            implements ShardRecord {}
+    record SubscriptionSaved(long session, SubscriptionRow row) implements ShardRecord {}
 
     /**
      * @param filter the text of the filter

@@ -30,6 +30,8 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
 
         /** The same, but the message stays queued. */
         WITHHELD("withheld"),
+        /** Retention removed messages ahead of a stream reader. */
+        OVERTAKEN("stream-overtaken"),
         /** The client keeps disconnecting on a control character in the topic. */
         POISON_TOPIC("poison-topic");
 

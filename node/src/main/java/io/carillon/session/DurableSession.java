@@ -3,6 +3,8 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
 import io.carillon.record.RefusalRow;
@@ -12,6 +14,7 @@ import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
 import io.carillon.record.ShardRecord.SubscriptionSaved;
+import io.carillon.record.StreamCursor;
 import io.carillon.record.SubscriptionRow;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,6 +32,7 @@ public final class DurableSession {
     private final Inbound inbound;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     private Map<String, ReplayCursor> replays = Map.of();
+    private Map<String, StreamCursor> streams = Map.of();
     private SessionRow row;
     private long subscriptionBytes;
     private boolean ended;
@@ -56,6 +60,7 @@ public final class DurableSession {
     public void restore(SubscriptionRow stored) {
         put(stored.subscription());
         setReplay(stored.subscription().filter().text(), stored.replay());
+        setStream(stored.subscription().filter().text(), stored.stream());
     }
 
     /** Takes back the highest number that was ever given to a message of the client. */
@@ -104,6 +109,28 @@ public final class DurableSession {
             replays.remove(filter);
             replays = replays.isEmpty() ? Map.of() : replays;
         }
+    }
+
+    /**
+     * A cursor for each {@code $stream/} subscription, by filter. Callers must not modify the map.
+     */
+    public Map<String, StreamCursor> streams() {
+        return streams;
+    }
+
+    /** Changes a reader's cursor in memory. */
+    public void setStream(String filter, StreamCursor cursor) {
+        if (streams.containsKey(filter)) {
+            streams.put(filter, cursor);
+        }
+    }
+
+    /** The record that stores a subscription with its cursors. */
+    public SubscriptionSaved saved(Subscription subscription, @Nullable ReplayCursor replay) {
+        StreamCursor stream =
+                streams.getOrDefault(subscription.filter().text(), StreamCursor.INITIAL);
+        return new SubscriptionSaved(
+                row.session(), new SubscriptionRow(subscription, replay, stream));
     }
 
     public boolean hasSharedSubscription() {
@@ -174,15 +201,29 @@ public final class DurableSession {
             Subscription subscription, @Nullable ReplayCursor replay, Effects effects) {
         Subscription before = put(subscription);
         if (!subscription.equals(before)) {
-            effects.append(new SubscriptionSaved(row.session(), subscription, replay));
+            effects.append(saved(subscription, replay));
         }
         return before == null;
+    }
+
+    /** Subscribes to a stream. An existing reader keeps its position. */
+    public void subscribeToStream(Subscription subscription, StreamOffset start, Effects effects) {
+        String filter = subscription.filter().text();
+        Subscription before = put(subscription);
+        if (streams.replace(filter, StreamCursor.INITIAL, StreamCursor.startingAt(start))
+                || !subscription.equals(before)) {
+            effects.append(saved(subscription, replays.get(filter)));
+        }
     }
 
     private @Nullable Subscription put(Subscription subscription) {
         Subscription before = subscriptions.put(subscription.filter().text(), subscription);
         if (before == null) {
             subscriptionBytes += SessionBytes.of(subscription.filter());
+            if (StreamFilter.of(subscription.filter()) != null) {
+                streams = streams.isEmpty() ? new LinkedHashMap<>(2) : streams;
+                streams.put(subscription.filter().text(), StreamCursor.INITIAL);
+            }
         }
         return before;
     }
@@ -194,6 +235,9 @@ public final class DurableSession {
             // May be refused: then it must be found by who takes the session out of the trie.
             effects.append(new SubscriptionRemoved(row.session(), filter));
             subscriptions.remove(filter);
+            if (!streams.isEmpty()) {
+                streams.remove(filter);
+            }
             subscriptionBytes -= SessionBytes.of(removed.filter());
         }
         return removed;

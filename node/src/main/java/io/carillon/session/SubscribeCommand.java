@@ -1,8 +1,11 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A SUBSCRIBE whose filters were checked and authorized one by one.
@@ -19,8 +22,22 @@ public record SubscribeCommand(int packetId, List<Item> items, boolean keepsExis
     /** The decision on one filter. */
     public sealed interface Item {}
 
-    /** The filter is taken, at the QoS that its options say. */
-    public record Granted(Subscription subscription) implements Item {}
+    /**
+     * The filter is accepted, at the QoS in its options.
+     *
+     * @param start null unless it reads a stream, which needs feature level 3
+     */
+    public record Granted(Subscription subscription, @Nullable StreamOffset start) implements Item {
+        public Granted {
+            if (start != null && StreamFilter.of(subscription.filter()) == null) {
+                throw new IllegalArgumentException("only a stream subscription has an offset");
+            }
+        }
+
+        public Granted(Subscription subscription) {
+            this(subscription, null);
+        }
+    }
 
     /** The filter is refused; the session isn't touched by it. */
     public record Refused(ReasonCode reason) implements Item {}

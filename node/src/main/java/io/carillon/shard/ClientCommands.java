@@ -5,10 +5,12 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.record.StreamCursor;
 import io.carillon.session.DurableSession;
 import io.carillon.session.NotSent;
 import io.carillon.session.OutboxSender;
@@ -19,12 +21,15 @@ import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.queue.RetainedFeed;
 import io.carillon.shard.queue.SendScheduler;
+import io.carillon.shard.queue.StreamFeed;
+import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the packets from connected clients of durable sessions: subscriptions, acknowledgements,
@@ -95,12 +100,24 @@ final class ClientCommands {
                         continue;
                     }
                     ReasonCode refusal = check.refusal(client, session, subscription.filter());
+                    StreamOffset start = granted.start();
+                    if (start != null
+                            && existing == null
+                            && session.streams().size() >= StreamReaders.PER_SESSION_MAX) {
+                        shard.metrics().subscriptionsTooMany.increment();
+                        refusal = ReasonCode.QUOTA_EXCEEDED;
+                    }
                     if (refusal != null) {
                         reasons.add(refusal);
                         continue;
                     }
-                    RetainedFeed.of(shard, client, session, scheduler)
-                            .subscribe(subscription, subscribed, effects);
+                    if (start == null) {
+                        RetainedFeed.of(shard, client, session, scheduler)
+                                .subscribe(subscription, subscribed, effects);
+                    } else {
+                        session.subscribeToStream(subscription, start, effects);
+                    }
+                    subscribed.addReader(subscription);
                     subscribed.filters.add(subscription.filter().text());
                     shard.sessionQuota().count(client);
                     shard.trie().subscribe(client.requireSubscriber(), subscription);
@@ -122,6 +139,7 @@ final class ClientCommands {
         private final Runnable respond;
         private final List<String> filters = new ArrayList<>();
         private int awaited = 2;
+        private @Nullable StreamReaders readers;
 
         Subscribed(Client client, DurableSession session, Runnable respond) {
             this.client = client;
@@ -129,18 +147,44 @@ final class ClientCommands {
             this.respond = respond;
         }
 
+        /** A stream reader's start position must be durable too. */
+        void addReader(Subscription subscription) {
+            StreamCursor cursor = session.streams().get(subscription.filter().text());
+            StreamReaders all = StreamFeed.readers(shard, client, scheduler);
+            if (cursor == null || all == null) {
+                return;
+            }
+            all.subscribe(subscription, cursor);
+            if (readers == null) {
+                readers = all;
+                awaited++;
+                all.whenStarted(
+                        () -> {
+                            shard.journal().commitPiggybacked();
+                            shard.journal().whenDurable(this::arrive);
+                        });
+            }
+        }
+
+        private void finish() {
+            respond.run();
+            if (readers != null) {
+                readers.confirm();
+            }
+        }
+
         void arrive() {
             if (--awaited > 0) {
                 return;
             }
             if (!session.equals(client.session)) {
-                respond.run();
+                finish();
                 return;
             }
             if (shard.journal().takesMore()) {
                 broadcasts.catchUp(List.of(client));
             }
-            RetainedFeed.of(shard, client, session, scheduler).confirm(this, filters, respond);
+            RetainedFeed.of(shard, client, session, scheduler).confirm(this, filters, this::finish);
         }
     }
 
@@ -217,6 +261,9 @@ final class ClientCommands {
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
                 shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());
+                if (client.readers != null) {
+                    client.readers.unsubscribe(filter);
+                }
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }

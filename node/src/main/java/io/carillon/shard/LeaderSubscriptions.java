@@ -1,13 +1,16 @@
 package io.carillon.shard;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Principal;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.replay.StreamStart;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
@@ -45,6 +48,7 @@ public final class LeaderSubscriptions {
     public CompletableFuture<Outcome> add(
             String clientId, Subscription subscription, Principal owner, long expirySeconds) {
         shard.journal().requireRoom();
+        StreamOffset start = streamStart(subscription);
         Client known = sessions.find(clientId);
         if (known != null && sessions.isOver(known)) {
             sessions.end(known);
@@ -68,13 +72,24 @@ public final class LeaderSubscriptions {
                         1,
                         List.of(
                                 new SubscribeCommand.Granted(
-                                        withClientOptions(client, subscription)))),
+                                        withClientOptions(client, subscription), start))),
                 suback -> {
                     boolean refused = suback.reasons().getFirst().isError();
                     shard.metrics().subscriptionsAdded.add(refused ? 0 : 1);
                     done.complete(refused ? Outcome.OVER_LIMIT : success);
                 });
         return done;
+    }
+
+    /** An offline session finds its position when it connects, so "latest" has to be a time. */
+    private @Nullable StreamOffset streamStart(Subscription subscription) {
+        StreamOffset start =
+                StreamStart.of(
+                        shard.settings().features().streams(),
+                        subscription.filter(),
+                        UserProperties.NONE,
+                        shard.now());
+        return StreamOffset.LATEST.equals(start) ? new StreamOffset(shard.now()) : start;
     }
 
     /** An operator sets only the QoS; the client relies on its identifier and other options. */

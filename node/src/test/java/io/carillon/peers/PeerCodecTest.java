@@ -16,6 +16,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -90,6 +91,12 @@ final class PeerCodecTest {
                                                         true,
                                                         RetainHandling.IF_NEW),
                                                 268_435_455)),
+                                new SubscribeCommand.Granted(
+                                        new Subscription(
+                                                TopicFilter.of("$stream/s/#"),
+                                                SubscriptionOptions.of(QoS.AT_LEAST_ONCE),
+                                                0),
+                                        StreamOffset.LATEST),
                                 new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED)));
         Principal user = new Principal("u", Set.of("staff"));
         Publication numbered =

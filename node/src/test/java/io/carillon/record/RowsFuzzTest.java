@@ -112,6 +112,14 @@ class RowsFuzzTest {
                                 Rows.encode(
                                         new SubscriptionRow(
                                                 subscription,
+                                                null,
+                                                new StreamCursor(
+                                                        -7, 5, new long[] {-1, 0, 300}, 2)))),
+                        seed(
+                                SUBSCRIPTION,
+                                Rows.encode(
+                                        new SubscriptionRow(
+                                                subscription,
                                                 ReplayCursor.START
                                                         .completing(
                                                                 List.of(

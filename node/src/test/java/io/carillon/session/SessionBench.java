@@ -186,7 +186,7 @@ final class SessionBench implements QueueStore, Effects {
             }
             case ShardRecord.RefusalForgotten forgotten -> refusals.remove(forgotten.packetId());
             case SessionSaved saved -> records.add("saved");
-            case SubscriptionSaved saved -> records.add("subscribed " + saved.subscription());
+            case SubscriptionSaved saved -> records.add("subscribed " + saved.row().subscription());
             case SubscriptionRemoved removed -> records.add("unsubscribed " + removed.filter());
             default -> throw new AssertionError("not a session's record: " + record);
         }

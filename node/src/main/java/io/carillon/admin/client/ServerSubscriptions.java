@@ -15,9 +15,11 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.record.Principal;
 import io.carillon.shard.Shards;
+import io.carillon.shard.replay.StreamStart;
 
 /**
  * Validates and executes an operator's changes to the subscriptions of persistent sessions. Blocks.
@@ -108,6 +110,7 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
         TopicFilter filter;
         try {
             filter = TopicFilter.of(text);
+            var _ = StreamStart.of(shards.features().streams(), filter, UserProperties.NONE, 0);
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }

@@ -38,6 +38,8 @@ public final class DecisionText {
             case NOT_ALLOWED ->
                     "dropped because " + clientId + " is no longer authorized to receive it";
             case WITHHELD -> "kept in the queue until " + clientId + " is authorized to receive it";
+            case OVERTAKEN ->
+                    "the stream's retention removed messages before " + clientId + " read them";
             case POISON_TOPIC ->
                     "skipped because "
                             + clientId

@@ -19,13 +19,17 @@ import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.connection.ConnectionState;
 import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.record.SessionRow;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.api.SessionState;
 import io.carillon.topic.FilterMatcher;
 import io.carillon.topic.Match;
@@ -143,12 +147,20 @@ public final class Explainer {
                     !durable
                             && connection != null
                             && features.addWorker(session, connection.identity(), asked.topic());
+            boolean reader =
+                    !worker
+                            && new ReaderSteps(shards.features().streams(), steps)
+                                    .add(
+                                            session,
+                                            filter -> mayReplay(id, connection, filter),
+                                            asked.topic());
             // Matched only now, since an evicted session was just loaded.
             boolean matches =
                     !worker
+                            && !reader
                             && new SessionWalk(asked, session, steps)
                                     .walk(trie.match(asked.topic()));
-            if (!worker && !matches && connection != null) {
+            if (!worker && !reader && !matches && connection != null) {
                 features.addExclusions(connection, asked.topic());
             }
             path.setSession(
@@ -163,6 +175,26 @@ public final class Explainer {
             recent(id, asked.topic(), lost, path);
         }
         ended(id, path);
+    }
+
+    private boolean mayReplay(String id, @Nullable ConnectionState connection, StreamFilter filter)
+            throws Refused {
+        if (connection != null) {
+            return access.access()
+                    .whyReplay(connection.identity(), filter, QoS.AT_MOST_ONCE)
+                    .allowed();
+        }
+        for (SessionInfo session :
+                Await.answer(
+                        shards.admin(id, leader -> leader.describe(List.of(id), _ -> false)))) {
+            SessionRow row = session.row();
+            if (row != null) {
+                return Await.answer(access.replayRights(id, row.principal()))
+                        .history()
+                        .test(filter);
+            }
+        }
+        return false;
     }
 
     /** Null if the client has no durable session, or another node leads its shard. */
@@ -244,11 +276,15 @@ public final class Explainer {
     }
 
     private static boolean concerns(DropRecord drop, Topic topic) {
-        if (drop.reason() != DropRecord.Reason.SUBSCRIPTION_REFUSED) {
+        if (drop.reason() != DropRecord.Reason.SUBSCRIPTION_REFUSED
+                && drop.reason() != DropRecord.Reason.OVERTAKEN) {
             return drop.topic().equals(DropRecord.shortened(topic.name()));
         }
         try {
-            return new FilterMatcher(TopicFilter.of(drop.topic())).matches(topic);
+            TopicFilter filter = TopicFilter.of(drop.topic());
+            StreamFilter stream = StreamFilter.of(filter);
+            return new FilterMatcher(filter).matches(topic)
+                    || (stream != null && ReaderSteps.selects(stream, topic));
         } catch (InvalidTopic _) {
             return true; // that is why it was refused
         }

@@ -40,6 +40,7 @@ public enum NetCount {
     /** Of topics that the client may no longer get. */
     DROPPED_NOT_ALLOWED,
     DROPPED_POISON_TOPIC,
+    READERS_OVERTAKEN,
     SLOW_READERS_DISCONNECTED,
     /** Times that reading from a publisher stopped because its targets could not follow. */
     PUBLISHERS_PAUSED,

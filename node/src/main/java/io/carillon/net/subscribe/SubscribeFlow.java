@@ -24,6 +24,8 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.replay.StreamReaders;
+import io.carillon.shard.replay.StreamStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -71,7 +73,14 @@ public final class SubscribeFlow {
         }
         List<SubscribeCommand.Item> items =
                 packet.requests().stream()
-                        .map(each -> noted(each, check(each, packet.identifier())))
+                        .map(
+                                each ->
+                                        noted(
+                                                each,
+                                                check(
+                                                        each,
+                                                        packet.identifier(),
+                                                        packet.userProperties())))
                         .toList();
         return new SubscribeCommand(packet.packetId(), items);
     }
@@ -97,7 +106,7 @@ public final class SubscribeFlow {
             SubscribeCommand.Item item =
                     allowed(filter(text), options.maximumQos()) == null
                             ? new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED)
-                            : check(request, 0);
+                            : check(request, 0, UserProperties.NONE);
             if (noted(request, item) instanceof SubscribeCommand.Granted) {
                 items.add(item);
             }
@@ -117,7 +126,8 @@ public final class SubscribeFlow {
         return outcome;
     }
 
-    private SubscribeCommand.Item check(Subscribe.Request request, int identifier) {
+    private SubscribeCommand.Item check(
+            Subscribe.Request request, int identifier, UserProperties properties) {
         TopicFilter filter = filter(request.filter());
         int levelsMax = broker.decoderLimits().topicLevelsMax();
         if (filter.levels().length > levelsMax) {
@@ -187,7 +197,21 @@ public final class SubscribeFlow {
                         options.noLocal(),
                         options.retainAsPublished(),
                         options.retainHandling());
-        return new SubscribeCommand.Granted(new Subscription(filter, granted, identifier));
+        try {
+            return new SubscribeCommand.Granted(
+                    new Subscription(filter, granted, identifier),
+                    StreamStart.of(
+                            broker.features().shards().streams(),
+                            filter,
+                            properties,
+                            broker.clock().millis()));
+        } catch (InvalidTopic e) {
+            return unsupported(
+                    filter.isShared()
+                            ? ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED
+                            : ReasonCode.TOPIC_FILTER_INVALID,
+                    filter + ": " + e.getMessage());
+        }
     }
 
     static boolean mayWork(Identity identity, WorkQueueConfig queue) {
@@ -247,9 +271,10 @@ public final class SubscribeFlow {
         if (answer.reasons().contains(ReasonCode.QUOTA_EXCEEDED)) {
             LOG.info(
                     "client {} at {} has reached its subscription limit (mqtt.maxSubscriptionsPerClient; for a"
-                            + " durable session also mqtt.sessions.maxBytes and maxBytesPerUser)",
+                            + " durable session also mqtt.sessions.maxBytes and maxBytesPerUser), or {} stream readers",
                     connection.clientId(),
-                    connection.address());
+                    connection.address(),
+                    StreamReaders.PER_SESSION_MAX);
         }
     }
 

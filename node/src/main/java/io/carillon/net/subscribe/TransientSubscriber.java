@@ -24,6 +24,7 @@ import io.carillon.session.TransientSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.replay.StreamReaders;
 import io.carillon.topic.Target;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private final PoisonWatch poison;
     private @Nullable RetainedFeed retained;
     private @Nullable JobFeed jobs;
+    private @Nullable StreamReaders readers;
     private boolean jobWentLast;
     private volatile boolean online = true;
     private volatile boolean stalled;
@@ -126,7 +128,20 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         }
     }
 
-    void cancelRetained(String filter) {
+    StreamReaders readers() {
+        if (readers == null) {
+            readers =
+                    new StreamReaders(
+                            broker.features().shards().streams(),
+                            new TransientStreamFeed(connection, broker, this));
+        }
+        return readers;
+    }
+
+    void cancelReplay(String filter) {
+        if (readers != null) {
+            readers.unsubscribe(filter);
+        }
         if (retained != null) {
             retained.cancel(filter);
         }
@@ -251,11 +266,15 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
      * @param asNew true if it is new [MQTT3-3.3.1-8], false if the client has missed the message
      */
     void deliverRetained(Message message, QoS qos, Subscription subscription, boolean asNew) {
+        replay(message, qos, asNew || subscription.options().retainAsPublished(), subscription);
+    }
+
+    void replay(Message message, QoS qos, boolean retain, Subscription subscription) {
         int identifier = subscription.identifier();
         send(
                 message,
                 qos.min(subscription.options().maximumQos()),
-                asNew || subscription.options().retainAsPublished(),
+                retain,
                 identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
                 null);
     }
@@ -406,7 +425,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return (!filtered && broker.access().generation() == rules) || permission().includes(topic);
     }
 
-    private ReceivePermission permission() {
+    ReceivePermission permission() {
         ReceivePermission current = permission;
         if (current == null) {
             current = new ReceivePermission(broker.access(), identity);
@@ -466,6 +485,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         sendWaiting();
         if (retained != null) {
             retained.sendNext();
+        }
+        if (readers != null) {
+            readers.resume();
         }
     }
 
@@ -535,6 +557,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** The connection is closed: others get what came through shared subscriptions. */
     void ended() {
         online = false;
+        if (readers != null) {
+            readers.close();
+        }
         for (Subscription subscription : session.subscriptions()) {
             broker.topics().unsubscribe(this, subscription.filter());
         }

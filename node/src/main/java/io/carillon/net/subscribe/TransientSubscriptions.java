@@ -3,6 +3,8 @@ package io.carillon.net.subscribe;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsuback;
@@ -12,6 +14,7 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.record.DisconnectReason;
+import io.carillon.record.StreamCursor;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.session.SubscribeCommand.Granted;
@@ -19,6 +22,7 @@ import io.carillon.session.SubscribeCommand.Refused;
 import io.carillon.session.TransientSession;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.replay.StreamReaders;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,12 +61,15 @@ final class TransientSubscriptions {
     void subscribe(SubscribeCommand command) {
         List<ReasonCode> reasons = new ArrayList<>(command.items().size());
         List<Subscription> wantRetained = new ArrayList<>();
+        boolean readsStream = false;
         // [MQTT-3.8.4-5] [MQTT3-3.8.4-4]
         for (SubscribeCommand.Item item : command.items()) {
             switch (item) {
                 case Refused(ReasonCode reason) -> reasons.add(reason);
-                case Granted(Subscription subscription) ->
-                        reasons.add(subscribe(subscription, wantRetained));
+                case Granted(Subscription subscription, var start) -> {
+                    reasons.add(subscribe(subscription, start, wantRetained));
+                    readsStream |= StreamFilter.hasPrefix(subscription.filter());
+                }
             }
         }
         // [MQTT-3.8.4-1] [MQTT-3.8.4-2] [MQTT-3.8.4-6] [MQTT-3.9.3-1] [MQTT-2.2.1-6]
@@ -72,11 +79,31 @@ final class TransientSubscriptions {
         if (++subscribing == SUBSCRIBING_MAX) {
             connection.gate().close(ReadGate.Reason.SUBSCRIBING);
         }
-        broker.routes().await(() -> connection.run(() -> subscribed(suback, wantRetained)));
+        if (readsStream) {
+            StreamReaders readers = subscriber.readers();
+            Runnable confirm =
+                    () -> {
+                        subscribed(suback, wantRetained);
+                        readers.confirm();
+                    };
+            readers.whenStarted(() -> whenRouted(confirm));
+            readers.resume();
+        } else {
+            whenRouted(() -> subscribed(suback, wantRetained));
+        }
     }
 
-    private ReasonCode subscribe(Subscription subscription, List<Subscription> wantRetained) {
-        if (!session.subscribed(subscription.filter().text()) && isFullFor(subscription)) {
+    private void whenRouted(Runnable task) {
+        broker.routes().await(() -> connection.run(task));
+    }
+
+    private ReasonCode subscribe(
+            Subscription subscription,
+            @Nullable StreamOffset start,
+            List<Subscription> wantRetained) {
+        String filter = subscription.filter().text();
+        if ((!session.subscribed(filter) && isFullFor(subscription))
+                || (start != null && subscriber.readers().isFullFor(filter))) {
             connection.count(NetCount.SUBSCRIPTIONS_TOO_MANY);
             return ReasonCode.QUOTA_EXCEEDED;
         }
@@ -87,7 +114,14 @@ final class TransientSubscriptions {
         }
         // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
         broker.topics().subscribe(subscriber, subscription);
-        if (subscription.wantsRetained(fresh)) {
+        if (StreamFilter.of(subscription.filter()) != null) {
+            subscriber
+                    .readers()
+                    .subscribe(
+                            subscription,
+                            start == null ? StreamCursor.INITIAL : StreamCursor.startingAt(start));
+        }
+        if (start == null && subscription.wantsRetained(fresh)) {
             wantRetained.add(subscription);
             subscriber.requestRetained(subscription);
         }
@@ -183,7 +217,7 @@ final class TransientSubscriptions {
             Subscription removed = session.unsubscribe(filter);
             if (removed != null) {
                 broker.topics().unsubscribe(subscriber, removed.filter());
-                subscriber.cancelRetained(filter);
+                subscriber.cancelReplay(filter);
                 leaveWorkQueue(filter);
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);

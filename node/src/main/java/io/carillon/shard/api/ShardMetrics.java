@@ -21,6 +21,7 @@ public final class ShardMetrics {
     public final LongAdder droppedOffline = new LongAdder();
     public final LongAdder droppedSlowReader = new LongAdder();
     public final LongAdder jobsRejected = new LongAdder();
+    public final LongAdder readersOvertaken = new LongAdder();
     public final LongAdder reserveUsed = new LongAdder();
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();

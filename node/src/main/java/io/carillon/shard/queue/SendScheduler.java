@@ -8,6 +8,7 @@ import io.carillon.session.GrowingWindow;
 import io.carillon.session.Outbox;
 import io.carillon.session.OutboxSender;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
@@ -54,11 +55,15 @@ public final class SendScheduler {
         }
     }
 
-    /** Continues the client's retained replay, if one is pending. */
+    /** Continues the client's retained replay and stream readers, if it has any. */
     public void resumeReplay(Client client) {
         RetainedFeed feed = RetainedFeed.pending(shard, client, this);
         if (feed != null) {
             feed.resume();
+        }
+        StreamReaders readers = StreamFeed.readers(shard, client, this);
+        if (readers != null) {
+            readers.resume();
         }
     }
 

@@ -12,6 +12,7 @@ import io.carillon.session.SessionBytes;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.replay.StreamReaders;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class Client implements Watcher.Party {
     public @Nullable ClientChannel channel;
     public Principal principal = Principal.ANONYMOUS;
     public boolean answered;
+    public @Nullable StreamReaders readers;
 
     private @Nullable DropHistory dropHistory;
 
@@ -92,13 +94,13 @@ public final class Client implements Watcher.Party {
     }
 
     /** It does not get a message. */
-    DropRecord decided(Topic topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
+    DropRecord decided(String topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
         DropHistory ring = dropHistory;
         if (ring == null) {
             ring = new DropHistory();
             dropHistory = ring;
         }
-        return ring.add(topic.name(), qos, reason, nowMillis);
+        return ring.add(topic, qos, reason, nowMillis);
     }
 
     /** True once there was such a message. */

@@ -3,7 +3,7 @@ package io.carillon.shard.state;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ReplayCursor;
-import io.carillon.record.ShardRecord.SubscriptionSaved;
+import io.carillon.record.StreamCursor;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Effects;
 import io.carillon.topic.TopicSets;
@@ -77,6 +77,12 @@ public final class ReplayProgress {
         }
     }
 
+    /** Moves the cursor of a stream reader. Causes no commit of its own. */
+    public void move(String filter, StreamCursor cursor) {
+        session.setStream(filter, cursor);
+        write(filter);
+    }
+
     /** Commits the cursors that are only in memory; returns true if there were any. */
     public boolean saveAll() {
         if (unsaved.isEmpty() || !isEnabled()) {
@@ -127,6 +133,6 @@ public final class ReplayProgress {
         shard.journal()
                 .piggyback(
                         new Key(number, filter),
-                        new SubscriptionSaved(number, subscription, session.replays().get(filter)));
+                        session.saved(subscription, session.replays().get(filter)));
     }
 }

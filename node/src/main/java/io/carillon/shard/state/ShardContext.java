@@ -76,6 +76,11 @@ public record ShardContext(
 
     /** A client of this shard does not get a message. */
     public void decided(Client client, Topic topic, QoS qos, DropRecord.Reason reason) {
+        decided(client, topic.name(), qos, reason);
+    }
+
+    /** The same for a topic or a filter. */
+    public void decided(Client client, String topic, QoS qos, DropRecord.Reason reason) {
         boolean isFirst = !client.hasDecisions();
         DropRecord drop = client.decided(topic, qos, reason, now());
         if (isFirst) {

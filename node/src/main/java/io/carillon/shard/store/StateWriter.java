@@ -23,7 +23,6 @@ import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
 import io.carillon.record.ShardRecord.SubscriptionSaved;
-import io.carillon.record.SubscriptionRow;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.storage.Batch;
 import java.util.List;
@@ -43,8 +42,8 @@ public final class StateWriter {
             case SubscriptionSaved saved ->
                     batch.put(
                             Spaces.SUBSCRIPTIONS,
-                            Keys.of(saved.session(), saved.subscription().filter().text()),
-                            Rows.encode(new SubscriptionRow(saved.subscription(), saved.replay())));
+                            Keys.of(saved.session(), saved.row().subscription().filter().text()),
+                            Rows.encode(saved.row()));
             case SubscriptionRemoved removed ->
                     batch.delete(
                             Spaces.SUBSCRIPTIONS, Keys.of(removed.session(), removed.filter()));

@@ -1,0 +1,95 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.auth.Access;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.NetCount;
+import io.carillon.record.StreamCursor;
+import io.carillon.session.DropRecord;
+import io.carillon.shard.api.ReplayRights;
+import io.carillon.shard.replay.ReaderSession;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Feeds streams into a clean session, as fast as its client reads. */
+record TransientStreamFeed(
+        ClientConnection connection, Broker broker, TransientSubscriber subscriber)
+        implements ReaderSession {
+    @Override
+    public String clientId() {
+        return subscriber.clientId();
+    }
+
+    @Override
+    public long nowMillis() {
+        return broker.clock().millis();
+    }
+
+    @Override
+    public void post(Runnable task) {
+        connection.deliveryLoop().post(() -> run(task));
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            connection.failed(e);
+        }
+    }
+
+    @Override
+    public void schedule(long millis, Runnable task) {
+        var _ =
+                connection
+                        .deliveryLoop()
+                        .loop()
+                        .schedule(() -> post(task), millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public CompletableFuture<ReplayRights> rights() {
+        Access access = broker.access();
+        return CompletableFuture.completedFuture(
+                new ReplayRights(
+                        filter ->
+                                access.whyReplay(subscriber.identity(), filter, QoS.AT_MOST_ONCE)
+                                        .allowed(),
+                        topic -> subscriber.permission().includes(topic)));
+    }
+
+    /** Nothing may be queued, because a QoS 0 message would overtake it. */
+    @Override
+    public boolean hasRoom(int bytes) {
+        return subscriber.hasRoom()
+                && subscriber.session().waiting() == 0
+                && !connection.out().takesNoMore();
+    }
+
+    @Override
+    public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
+        subscriber.replay(message, qos, retain, subscription);
+    }
+
+    /** The position ends with the connection. */
+    @Override
+    public void moved(Subscription subscription, StreamCursor cursor) {}
+
+    @Override
+    public void denied(Topic topic, QoS qos) {
+        connection.decided(topic.name(), qos, DropRecord.Reason.NOT_ALLOWED);
+    }
+
+    @Override
+    public void overtaken(Subscription subscription) {
+        connection.count(NetCount.READERS_OVERTAKEN);
+        connection.decided(
+                subscription.filter().text(),
+                subscription.options().maximumQos(),
+                DropRecord.Reason.OVERTAKEN);
+    }
+}

@@ -1,0 +1,73 @@
+package io.carillon.record;
+
+import io.carillon.bytes.FieldReader;
+import io.carillon.bytes.FieldWriter;
+import io.carillon.mqtt.packet.StreamOffset;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * The position of a stream reader. Stored in its subscription's row from feature level 3 on.
+ *
+ * @param stream the key of the stream that the offsets belong to
+ * @param sinceMillis older messages are skipped
+ * @param offsets the next one of each partition, or -1 if unknown; empty before the reader starts
+ * @param gap how many offsets retention has skipped since the last delivered message
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record StreamCursor(long stream, long sinceMillis, long[] offsets, long gap) {
+    /** A subscription that is older than its stream reads all of it. Needs no storage. */
+    public static final StreamCursor INITIAL = startingAt(StreamOffset.EARLIEST);
+
+    public static StreamCursor startingAt(StreamOffset start) {
+        return new StreamCursor(0, start.millis(), new long[0], 0);
+    }
+
+    public boolean isResolved() {
+        return offsets.length > 0;
+    }
+
+    public StreamCursor at(long[] next) {
+        return new StreamCursor(stream, sinceMillis, next, gap);
+    }
+
+    public StreamCursor past(int partition, long offset) {
+        long[] next = offsets.clone();
+        next[partition] = offset + 1;
+        return at(next);
+    }
+
+    public StreamCursor withGap(long skipped) {
+        return new StreamCursor(stream, sinceMillis, offsets, skipped);
+    }
+
+    void putTo(FieldWriter row) {
+        row.putLong(stream).putNumber(sinceMillis).putNumber(gap).putNumber(offsets.length);
+        for (long offset : offsets) {
+            row.putNumber(offset + 1);
+        }
+    }
+
+    static StreamCursor from(FieldReader row) {
+        long stream = row.getLong();
+        long sinceMillis = row.getNumber(0, Long.MAX_VALUE);
+        long gap = row.getNumber(0, Long.MAX_VALUE);
+        long[] offsets = new long[row.getCount()];
+        Arrays.setAll(offsets, _ -> row.getNumber(0, Long.MAX_VALUE) - 1);
+        return new StreamCursor(stream, sinceMillis, offsets, gap);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StreamCursor that
+                && stream == that.stream
+                && sinceMillis == that.sinceMillis
+                && gap == that.gap
+                && Arrays.equals(offsets, that.offsets);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(stream, sinceMillis, gap, Arrays.hashCode(offsets));
+    }
+}

@@ -1,0 +1,127 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.StreamCursor;
+import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.shard.api.ReplayRights;
+import io.carillon.shard.replay.ReaderSession;
+import io.carillon.shard.replay.StreamReaders;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ReplayProgress;
+import io.carillon.shard.state.ShardContext;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Feeds streams into the queue of a connected persistent session. A queue entry and the position
+ * after it share a record, so a failover neither skips nor repeats a message.
+ */
+public final class StreamFeed implements ReaderSession {
+    // How far the queue is filled ahead of the messages in flight.
+    private static final int UNSENT_MAX = 128;
+    private static final long QUEUE_BYTES_MAX = 1024 * 1024;
+
+    private final ShardContext shard;
+    private final Client client;
+    private final DurableSession session;
+    private final RetainedWriter writer;
+    private final ReplayProgress progress;
+
+    private StreamFeed(
+            ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
+        this.shard = shard;
+        this.client = client;
+        this.session = session;
+        this.writer = new RetainedWriter(shard, client, session, scheduler);
+        this.progress = new ReplayProgress(shard, session);
+    }
+
+    /** The client's readers, resumed from its cursors; null if it is offline or never had one. */
+    public static @Nullable StreamReaders readers(
+            ShardContext shard, Client client, SendScheduler scheduler) {
+        DurableSession session = client.session;
+        if (session != null
+                && !session.streams().isEmpty()
+                && client.readers == null
+                && client.listening() != null) {
+            StreamReaders readers =
+                    new StreamReaders(
+                            shard.settings().features().streams(),
+                            new StreamFeed(shard, client, session, scheduler));
+            session.streams()
+                    .forEach(
+                            (filter, cursor) ->
+                                    readers.subscribe(
+                                            Objects.requireNonNull(
+                                                    session.subscriptions().get(filter)),
+                                            cursor));
+            client.readers = readers;
+        }
+        return client.readers;
+    }
+
+    @Override
+    public String clientId() {
+        return client.id;
+    }
+
+    @Override
+    public long nowMillis() {
+        return shard.now();
+    }
+
+    @Override
+    public void post(Runnable task) {
+        shard.later(task);
+    }
+
+    @Override
+    public void schedule(long millis, Runnable task) {
+        shard.schedule(millis, task);
+    }
+
+    @Override
+    public CompletableFuture<ReplayRights> rights() {
+        return shard.rights().ofReader(client.id, client.principal);
+    }
+
+    @Override
+    public boolean hasRoom(int bytes) {
+        Outbox outbox = session.outbox();
+        long unsent = outbox.messages() - outbox.inflight();
+        return (unsent <= 0 || (unsent < UNSENT_MAX && outbox.size().bytes() < QUEUE_BYTES_MAX))
+                && writer.hasRoom(bytes)
+                && shard.journal().takesMore();
+    }
+
+    @Override
+    public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
+        writer.add(message, qos, retain, subscription.identifier());
+    }
+
+    @Override
+    public void moved(Subscription subscription, StreamCursor cursor) {
+        progress.move(subscription.filter().text(), cursor);
+    }
+
+    @Override
+    public void denied(Topic topic, QoS qos) {
+        shard.decided(client, topic, qos, DropRecord.Reason.NOT_ALLOWED);
+    }
+
+    @Override
+    public void overtaken(Subscription subscription) {
+        shard.metrics().readersOvertaken.increment();
+        shard.decided(
+                client,
+                subscription.filter().text(),
+                subscription.options().maximumQos(),
+                DropRecord.Reason.OVERTAKEN);
+    }
+}

@@ -1,0 +1,223 @@
+package io.carillon.simulation.replay;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.net.loop.NetCount;
+import io.carillon.shard.replay.StreamReaders;
+import io.carillon.simulation.Serving;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What holds for readers in clean and persistent sessions alike. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+final class StreamReaderTest {
+    private static final String ALL = "$stream/s/#";
+
+    private final ReplayBench bench = new ReplayBench(false);
+    private final SimReader reader;
+
+    StreamReaderTest(boolean persistent) {
+        reader = bench.reader(persistent);
+    }
+
+    @Test
+    void historyRunsIntoLiveMessagesInOrderAtAnyQos() {
+        for (int i = 0; i < 60; i++) {
+            bench.qos = QoS.of(i % 3);
+            bench.publish(20);
+            if (i == 40) {
+                reader.subscribe("$stream/s", "earliest");
+            }
+        }
+        reader.expect(0, 1_200);
+        bench.publish(1);
+        bench.run(100);
+        assertEquals(1, reader.received.size());
+    }
+
+    @Test
+    void theOffsetChoosesTheStart() {
+        bench.publish(5);
+        bench.run(20_000);
+        long micros = bench.now() * 1_000;
+        bench.publish(5);
+        for (String offset : List.of("-10s", Long.toString(micros))) {
+            reader.subscribe(ALL, offset);
+            reader.expect(5, 10);
+            reader.unsubscribe(ALL);
+        }
+        reader.subscribe("$stream/s@earliest/d/4", "latest");
+        reader.expect(4, 5);
+        reader.subscribe(ALL, null);
+        bench.publish("d/x");
+        reader.expect(10, 11);
+    }
+
+    @Test
+    void aFutureOffsetSkipsMessagesUntilThen() {
+        reader.subscribe(ALL, Long.toString((bench.now() + 2_000) * 1_000));
+        bench.publish(5);
+        bench.run(2_000);
+        bench.publish(5);
+        reader.expect(5, 10);
+    }
+
+    @Test
+    void onlyUnsubscribingForgetsThePosition() {
+        bench.publish(400);
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> reader.received.size() > 20);
+        reader.subscribe(ALL, "earliest", SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 3);
+        reader.expect(0, 400);
+        reader.unsubscribe(ALL);
+        bench.publish(1);
+        reader.expect(0, 0);
+        reader.subscribe(ALL, "earliest");
+        reader.expect(0, 401);
+    }
+
+    @Test
+    void optionsAndExpiryApply() {
+        bench.retain = true;
+        bench.publish(1);
+        bench.publisher = reader.id;
+        bench.publish(1);
+        bench.publisher = "device";
+        bench.expiresAtMillis = bench.now() + 1_000;
+        bench.publish(1);
+        bench.run(2_000);
+        reader.subscribe(
+                ALL,
+                "0",
+                new SubscriptionOptions(
+                        QoS.AT_LEAST_ONCE, true, true, SubscriptionOptions.RetainHandling.ALWAYS),
+                9);
+        bench.await(() -> !reader.received.isEmpty());
+        Publish first = reader.received.getFirst();
+        assertEquals(QoS.AT_LEAST_ONCE, first.qos());
+        assertTrue(first.retain());
+        assertArrayEquals(new int[] {9}, first.subscriptionIdentifiers());
+        reader.expect(0, 1);
+    }
+
+    @Test
+    void aStalledReaderSlowsNobodyAndLosesNothing() {
+        SimReader fast = bench.reader(false);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, null);
+        fast.subscribe(ALL, null);
+        bench.publish(1_500);
+        fast.expect(0, 1_500);
+        assertTrue(bench.nodes.node(0).shards.metrics().queues.entered.sum() <= 138);
+        reader.acknowledges = true;
+        reader.expect(0, 1_500);
+    }
+
+    @Test
+    void anOvertakenReaderIsReportedAndAnIdleOneIsNot() {
+        bench.declare(0, ReplayBench.stream(0, 20_000));
+        SimReader idle = bench.reader(false);
+        idle.subscribe("$stream/s/d/silent", null);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, null);
+        for (int i = 0; i < 20; i++) {
+            bench.publish(50);
+        }
+        bench.run(5_000);
+        reader.acknowledges = true;
+        bench.run(3_000);
+        assertTrue(gaps(reader) > 0);
+        assertEquals(1_000, reader.received.size() + gaps(reader));
+        bench.publish("d/silent");
+        bench.await(() -> !idle.received.isEmpty());
+        assertEquals(0, gaps(idle));
+        Serving node = bench.nodes.node(0);
+        assertTrue(
+                node.shards.metrics().readersOvertaken.sum()
+                                + node.broker.deliveryLoops().count(NetCount.READERS_OVERTAKEN)
+                        > 0);
+    }
+
+    private static int gaps(SimReader client) {
+        return client.received.stream()
+                .flatMap(
+                        each ->
+                                ForwardedProperties.of(each.message().properties())
+                                        .users()
+                                        .pairs()
+                                        .stream())
+                .filter(pair -> pair.name().equals("stream-gap"))
+                .mapToInt(pair -> Integer.parseInt(pair.value()))
+                .sum();
+    }
+
+    @Test
+    void aDeniedTopicIsSkippedAndARevokedHistoryPauses() {
+        bench.deny("d/0");
+        bench.publish(3);
+        reader.subscribe(ALL, "earliest");
+        reader.expect(1, 3);
+        bench.deny("$stream/");
+        bench.publish(10);
+        reader.expect(0, 0);
+        bench.deny("nothing");
+        reader.expect(3, 13);
+    }
+
+    @Test
+    void aStreamThatIsCreatedAgainIsReadFromItsBeginning() {
+        reader.subscribe(ALL, null);
+        bench.publish(20);
+        reader.expect(0, 20);
+        bench.declare(1);
+        bench.run(2_000);
+        bench.declare(1, ReplayBench.stream(1, 1 << 20));
+        bench.publish(3);
+        bench.run(1_500);
+        assertEquals(3, reader.received.size());
+        reader.expect(20, 23);
+    }
+
+    @Test
+    void withoutStreamsThePrefixIsAnOrdinaryTopic() {
+        bench.declare(0);
+        bench.retain = true;
+        bench.publish("$stream/s/a");
+        reader.subscribe(ALL, "nonsense");
+        bench.publish("$stream/s/b");
+        reader.expect(0, 2);
+        bench.declare(0, ReplayBench.stream(0, 1 << 20));
+        bench.publish(2);
+        reader.expect(2, 4);
+    }
+
+    @Test
+    void invalidSubscriptionsAreRejected() {
+        for (String filter :
+                List.of("$stream/x/#", "$stream/#", "$stream/+/a", "$stream/s/", "$stream/s@/#")) {
+            assertEquals(ReasonCode.TOPIC_FILTER_INVALID, reader.subscribe(filter, null), filter);
+        }
+        assertEquals(ReasonCode.TOPIC_FILTER_INVALID, reader.subscribe(ALL, "1h"));
+        assertEquals(
+                ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
+                reader.subscribe("$share/g/" + ALL, null));
+        for (int i = 0; i < StreamReaders.PER_SESSION_MAX; i++) {
+            assertEquals(
+                    ReasonCode.granted(QoS.EXACTLY_ONCE),
+                    reader.subscribe("$stream/s/d/" + i, null));
+        }
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, reader.subscribe(ALL, null));
+        bench.publish(100);
+        reader.expect(0, 100);
+    }
+}

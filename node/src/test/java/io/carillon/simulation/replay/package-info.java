@@ -1,0 +1,2 @@
+/** Stream readers on simulated nodes. */
+package io.carillon.simulation.replay;
