@@ -36,7 +36,7 @@ record NextSteps(
     private String addDevice() {
         String sudo = service.isPresent() ? "sudo " : "";
         return """
-               2. Add a device, and collect its files:
+               2. The broker warns that it accepts no clients yet. Add a device, and collect its files:
                    mkdir -m 700 device-1 &&
                %s    %s user add device-1 --generate > device-1/secret
                """
