@@ -13,11 +13,15 @@ import io.carillon.stream.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node's {@link StreamCatalog} in step with definitions, deletions and the feature level.
  */
 final class DeclaredStreams {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private final Definitions<StreamConfig> definitions;
     private final MetadataStore store;
@@ -34,7 +38,16 @@ final class DeclaredStreams {
         declared.definitions.listen(declared::update);
         declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
         var _ = declared.store.features().reached(FeatureLevel.V3).thenRun(declared::update);
+        var _ = declared.store.caughtUp().thenRun(declared::warnIfInactive);
         return declared.catalog;
+    }
+
+    private void warnIfInactive() {
+        if (!definitions.all().isEmpty() && !store.features().isAtLeast(FeatureLevel.V3)) {
+            LOG.warn(
+                    "streams {} store nothing below feature level 3; upgrade all nodes, then run: carillonctl cluster finalize",
+                    definitions.all().keySet());
+        }
     }
 
     private synchronized void update() {

@@ -21,7 +21,7 @@ final class RetentionScheduler {
 
     private static final int PERIOD_TICKS = 30;
 
-    /** A stream's size is checked whenever it may have grown by one part in so many. */
+    /** A partition trims itself once it exceeds the stream's limit by one part in so many. */
     private static final int SLACK_DIVISOR = 16;
 
     private static final long CHECK_BYTES_MIN = 16 << 10;
@@ -79,8 +79,8 @@ final class RetentionScheduler {
         own.uncheckedBytes += bytes;
         if (own.uncheckedBytes
                 > Math.clamp(slack / spec.id().partitions(), CHECK_BYTES_MIN, CHECK_BYTES_MAX)) {
+            client.checkSize(spec.id(), own.uncheckedBytes);
             own.uncheckedBytes = 0;
-            client.checkSize(spec.id(), true);
         }
         boolean over = state.bytes - spec.bytesMax() > Math.max(slack, CHECK_BYTES_MIN);
         boolean behind = spec.perTopicMax() > 0 && state.end - state.compactedTo > UNCOMPACTED_MAX;
@@ -113,7 +113,7 @@ final class RetentionScheduler {
             if (periodic
                     || own.endAtTick != partition.state.end
                     || !Objects.equals(spec, own.spec)) {
-                client.checkSize(id.stream(), false);
+                client.checkSize(id.stream(), 0);
             }
             if (periodic && own.endAtTick == partition.state.end) {
                 partition.checkpoint();

@@ -12,6 +12,7 @@ import io.carillon.stream.partition.PartitionResponse.Usage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,18 @@ final class SizeRetention {
 
     private static final long DELAY_MILLIS = 500;
 
+    /** Growth by one part in so many starts a round at once. Fewer rounds remove larger batches. */
+    private static final int SLACK_DIVISOR = 16;
+
+    /** Enough for one round to find the oldest messages if partitions are about even. */
+    private static final int FIRST_DEPTH = 2;
+
     private final PartitionCalls calls;
     private final StreamCatalog catalog;
-    private final Set<StreamId> scheduled = new HashSet<>();
+
+    /** The streams with a scheduled round, and their growth since the last one. */
+    private final Map<StreamId, Long> scheduled = new HashMap<>();
+
     private final Set<StreamId> running = new HashSet<>();
     private final Set<StreamId> requestedAgain = new HashSet<>();
 
@@ -43,17 +53,21 @@ final class SizeRetention {
         this.catalog = catalog;
     }
 
-    void request(StreamId stream, boolean urgent) {
-        if (urgent) {
-            start(stream, 2);
-        } else if (scheduled.add(stream)) {
+    void request(StreamId stream, long grownBytes) {
+        if (!scheduled.containsKey(stream)) {
             calls.loop()
                     .schedule(
                             DELAY_MILLIS,
                             () -> {
                                 scheduled.remove(stream);
-                                request(stream, true);
+                                start(stream, FIRST_DEPTH);
                             });
+        }
+        long growth = scheduled.merge(stream, grownBytes, Long::sum);
+        StreamSpec spec = catalog.find(stream);
+        if (spec != null && growth > spec.bytesMax() / SLACK_DIVISOR) {
+            scheduled.put(stream, 0L);
+            start(stream, FIRST_DEPTH);
         }
     }
 
@@ -75,36 +89,31 @@ final class SizeRetention {
                                     if (Boolean.TRUE.equals(more)) {
                                         start(stream, depth * 4);
                                     } else if (requestedAgain.remove(stream)) {
-                                        request(stream, true);
+                                        start(stream, FIRST_DEPTH);
                                     }
                                 });
     }
 
     /** Completes with true if another round can remove more. */
     private CompletableFuture<Boolean> round(StreamSpec spec, double depth) {
+        return measure(spec.id(), new long[spec.id().partitions()])
+                .thenCompose(sizes -> removeExcess(spec, sizes, depth));
+    }
+
+    private CompletableFuture<Boolean> removeExcess(
+            StreamSpec spec, Map<Integer, Usage> sizes, double depth) {
+        long total = total(sizes);
+        long excess = total - spec.bytesMax();
+        if (excess <= 0) {
+            return CompletableFuture.completedFuture(false);
+        }
         long[] wanted = new long[spec.id().partitions()];
-        return measure(spec.id(), wanted)
-                .thenCompose(
-                        sizes -> {
-                            long total = total(sizes);
-                            long excess = total - spec.bytesMax();
-                            if (excess <= 0) {
-                                return CompletableFuture.completedFuture(false);
-                            }
-                            Arrays.fill(wanted, 1);
-                            sizes.forEach(
-                                    (partition, usage) ->
-                                            wanted[partition] +=
-                                                    (long)
-                                                            Math.min(
-                                                                    excess,
-                                                                    depth
-                                                                            * excess
-                                                                            * usage.bytes()
-                                                                            / total));
-                            return measure(spec.id(), wanted)
-                                    .thenCompose(ages -> trim(spec, ages, excess));
-                        });
+        Arrays.fill(wanted, 1);
+        for (Map.Entry<Integer, Usage> each : sizes.entrySet()) {
+            double share = Math.min(1, depth * each.getValue().bytes() / total);
+            wanted[each.getKey()] += (long) (share * excess);
+        }
+        return measure(spec.id(), wanted).thenCompose(ages -> trim(spec, ages, excess));
     }
 
     /** Unavailable partitions count as empty, so the others never lose too much. */

@@ -61,9 +61,9 @@ public final class StreamClient implements StreamStore {
         leaders.remove(shard);
     }
 
-    /** Enforces a stream's {@code maxBytes}, at once or within a second. */
-    public void checkSize(StreamId stream, boolean urgent) {
-        loop.offer(() -> retention.request(stream, urgent));
+    /** Enforces a stream's {@code maxBytes} within a second, or at once after much growth. */
+    public void checkSize(StreamId stream, long grownBytes) {
+        loop.offer(() -> retention.request(stream, grownBytes));
     }
 
     @Override

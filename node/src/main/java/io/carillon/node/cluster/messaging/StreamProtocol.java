@@ -11,8 +11,9 @@ import io.carillon.stream.StreamUnavailable;
 import io.carillon.stream.partition.PartitionCodec;
 import io.carillon.stream.partition.PartitionCodec.Call;
 import io.carillon.stream.partition.PartitionResponse;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Carries requests for stream partitions to the leaders of their shards. On the cluster loop. */
@@ -28,9 +29,9 @@ public final class StreamProtocol {
     private final ShardLeaders leaders;
     private final Shards shards;
 
-    /** Requests to other nodes, with their shards. */
-    private final Map<CompletableFuture<PartitionResponse>, Integer> inFlight =
-            new LinkedHashMap<>();
+    private final Set<RemoteCall> inFlight = new LinkedHashSet<>();
+
+    private record RemoteCall(int shard, CompletableFuture<PartitionResponse> response) {}
 
     private StreamProtocol(PeerSender sender, ShardLeaders leaders, Shards shards) {
         this.sender = sender;
@@ -68,20 +69,18 @@ public final class StreamProtocol {
                                 PartitionCodec.encode(call),
                                 TIMEOUT_MILLIS)
                         .thenApply(bytes -> PartitionCodec.decodeResponse(call, bytes));
-        inFlight.put(response, shard);
-        return response.whenComplete((_, _) -> inFlight.remove(response));
+        RemoteCall remote = new RemoteCall(shard, response);
+        inFlight.add(remote);
+        return response.whenComplete((_, _) -> inFlight.remove(remote));
     }
 
     /** A leader that failed silently would hold its requests until they time out. */
     private void leaderChanged(int shard) {
-        new LinkedHashMap<>(inFlight)
-                .forEach(
-                        (response, target) -> {
-                            if (target == shard) {
-                                response.completeExceptionally(
-                                        new StreamUnavailable("its leader changed"));
-                            }
-                        });
+        for (RemoteCall each : List.copyOf(inFlight)) {
+            if (each.shard() == shard) {
+                each.response().completeExceptionally(new StreamUnavailable("its leader changed"));
+            }
+        }
     }
 
     private void respond(Message.Asked asked) {
