@@ -107,6 +107,18 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>slowest-tests</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="${project.basedir}/../.ci/slowest" failifexecutionfails="false"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- The last words of a build. -->
           <execution>
             <id>left-out</id>
