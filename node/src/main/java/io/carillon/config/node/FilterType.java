@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import java.util.List;
 
 /** A topic filter as a configuration value. */
-final class FilterType implements ValueType<String> {
+class FilterType implements ValueType<String> {
     @Override
     public String parse(String text) throws InvalidValue {
         try {

@@ -1,6 +1,7 @@
 package io.carillon.shard.replay;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
@@ -46,6 +47,7 @@ final class StreamReader {
     private boolean paused;
     private boolean revoked;
     private boolean closed;
+    private boolean droppedPage;
     private String lastProblem = "";
     private long nextLogMillis;
 
@@ -87,9 +89,18 @@ final class StreamReader {
         return request != null;
     }
 
+    /**
+     * Whether it is reading a dropped page again. Ends with the next {@link #refresh} at the
+     * latest.
+     */
+    boolean isRereading() {
+        return droppedPage && request != null;
+    }
+
     /** Drops the page: a stalled client holds no memory, and erasures and revocations apply. */
     void refresh() {
         paused = false;
+        droppedPage = !entries.isEmpty() || (droppedPage && request == null);
         entries.clear();
     }
 
@@ -107,10 +118,17 @@ final class StreamReader {
         }
     }
 
-    void advance(boolean mayDeliver) {
+    /** Returns whether it consumed a message. */
+    boolean advance(boolean mayDeliver) {
+        int before = entries.size();
         while (mayDeliver && !entries.isEmpty() && session.hasRoom(entries.element().bytes())) {
             deliver(entries.remove());
         }
+        requestNext(mayDeliver);
+        return entries.size() < before;
+    }
+
+    private void requestNext(boolean mayDeliver) {
         if (closed || paused || request != null || !entries.isEmpty()) {
             return;
         }
@@ -190,6 +208,7 @@ final class StreamReader {
     }
 
     private void receive(StreamPage page, ReplayRights rights) {
+        droppedPage = false;
         authorize(rights);
         if (revoked) {
             return;
@@ -234,14 +253,11 @@ final class StreamReader {
         move(next);
     }
 
+    /** Only the broker reports gaps, so a publisher's property of that name is removed. */
     private Message withGap(Message message) {
-        return cursor.gap() == 0
-                ? message
-                : new Message(
-                        message.topic(),
-                        message.payload(),
-                        message.properties().plus(GAP_PROPERTY, Long.toString(cursor.gap())),
-                        message.expiresAtMillis());
+        MessageProperties own = message.properties().without(GAP_PROPERTY::equals);
+        return message.with(
+                cursor.gap() == 0 ? own : own.plus(GAP_PROPERTY, Long.toString(cursor.gap())));
     }
 
     private void move(StreamCursor next) {

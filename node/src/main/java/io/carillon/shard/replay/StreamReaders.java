@@ -70,12 +70,7 @@ public final class StreamReaders {
         }
         running = true;
         try {
-            for (StreamReader reader : List.copyOf(readers.values())) {
-                reader.advance(unconfirmed == 0);
-                if (!reader.isWaitingForStore()) {
-                    scheduleRetry();
-                }
-            }
+            advanceInTurn();
         } catch (RuntimeException e) {
             scheduleRetry();
             throw e;
@@ -87,6 +82,24 @@ public final class StreamReaders {
             List<Runnable> due = List.copyOf(awaitingStart);
             awaitingStart.clear();
             due.forEach(Runnable::run);
+        }
+    }
+
+    /** The reader that was served last goes last, so that a long replay starves no other. */
+    private void advanceInTurn() {
+        boolean mayDeliver = unconfirmed == 0;
+        for (String filter : List.copyOf(readers.keySet())) {
+            StreamReader reader = readers.get(filter);
+            if (reader == null) {
+                continue; // a delivery closed the session
+            }
+            if (reader.advance(mayDeliver) && readers.remove(filter, reader)) {
+                readers.put(filter, reader);
+            }
+            mayDeliver &= !reader.isRereading();
+            if (!reader.isWaitingForStore()) {
+                scheduleRetry();
+            }
         }
     }
 

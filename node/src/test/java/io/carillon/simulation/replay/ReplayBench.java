@@ -41,6 +41,7 @@ final class ReplayBench implements Authorizer {
     QoS qos = QoS.EXACTLY_ONCE;
     String publisher = "device";
     boolean retain;
+    MessageProperties properties = MessageProperties.NONE;
     long expiresAtMillis = Message.NEVER;
 
     private final List<SimReader> readers = new ArrayList<>();
@@ -144,7 +145,7 @@ final class ReplayBench implements Authorizer {
                 new Message(
                         Topic.of(topic),
                         ByteBuffer.allocate(100).putInt(published++).array(),
-                        MessageProperties.NONE,
+                        properties,
                         expiresAtMillis);
         Publication publication = new Publication(message, qos, retain, publisher);
         Serving node = nodes.node(0);

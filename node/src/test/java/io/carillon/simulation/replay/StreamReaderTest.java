@@ -15,6 +15,7 @@ import io.carillon.simulation.Serving;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds for readers in clean and persistent sessions alike. */
@@ -123,6 +124,24 @@ final class StreamReaderTest {
         reader.expect(0, 1_500);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {130, 700})
+    void aLongReplayDoesNotStarveAnotherSubscriptionOfASlowClient(int ackMillis) {
+        bench.qos = QoS.AT_LEAST_ONCE;
+        bench.publish(1_000);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, "earliest");
+        reader.subscribe("$stream/s/+/alarm", null);
+        bench.publish("d/alarm");
+        for (int round = 0; round < 20; round++) {
+            reader.acknowledges = true;
+            reader.poll();
+            reader.acknowledges = false;
+            bench.run(ackMillis);
+        }
+        assertTrue(reader.received.stream().anyMatch(each -> SimReader.number(each) == 1_000));
+    }
+
     @Test
     void anOvertakenReaderIsReportedAndAnIdleOneIsNot() {
         bench.declare(0, ReplayBench.stream(0, 20_000));
@@ -146,6 +165,15 @@ final class StreamReaderTest {
                 node.shards.metrics().readersOvertaken.sum()
                                 + node.broker.deliveryLoops().count(NetCount.READERS_OVERTAKEN)
                         > 0);
+    }
+
+    @Test
+    void aPublisherCannotForgeAGap() {
+        bench.properties = bench.properties.plus("stream-gap", "7");
+        bench.publish(1);
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> !reader.received.isEmpty());
+        assertEquals(0, gaps(reader));
     }
 
     private static int gaps(SimReader client) {
