@@ -81,7 +81,12 @@ final class StreamReplayIT {
             assertEquals(
                     "dev/3/data",
                     reader.connection().expect(Publish.class).message().topic().name());
-            ctl().expect("", "subscription", "add", "reader", "$stream/telemetry@earliest/dev/2/#");
+            ctl().expect(
+                            "",
+                            "subscription",
+                            "add",
+                            "--client=reader",
+                            "$stream/telemetry@earliest/dev/2/#");
             assertEquals(
                     "dev/2/data",
                     reader.connection().expect(Publish.class).message().topic().name());
