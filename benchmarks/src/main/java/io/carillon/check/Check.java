@@ -29,6 +29,7 @@ import io.carillon.check.nemesis.Nemesis;
 import io.carillon.check.nemesis.NodesTarget;
 import io.carillon.check.nemesis.Schedule;
 import io.carillon.check.overflow.OverflowWorkload;
+import io.carillon.check.stream.StreamWorkload;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
 import io.carillon.nodes.WorkFolder;
@@ -73,6 +74,7 @@ final class Check {
     private @Nullable SinkService sink;
     private @Nullable AccessAdmin accessAdmin;
     private boolean smallQueues;
+    private boolean hasStream;
 
     /** Where the nodes reach this process. */
     private String ownAddress = "127.0.0.1";
@@ -140,13 +142,18 @@ final class Check {
         if (options.workQueue) {
             settings.addAll(WorkQueueWorkload.settings(run));
         }
-        smallQueues = !options.noSmallQueues && options.reachesFeatureLevel3();
+        boolean level3 = options.reachesFeatureLevel3();
+        hasStream = !options.noStream && level3 && options.supportsStreams();
+        if (!hasStream && !options.noStream) {
+            log("running without a stream: not all nodes support streams");
+        }
+        smallQueues = !options.noSmallQueues && level3;
         if (smallQueues) {
             settings.addAll(OverflowWorkload.SETTINGS);
         } else if (!options.noSmallQueues) {
             log("running without small queues: they need feature level 3");
         }
-        if (!options.noRevocations || smallQueues || options.finalizes) {
+        if (!options.noRevocations || smallQueues || hasStream || options.finalizes) {
             accessAdmin = new AccessAdmin(options.work);
             settings.addAll(accessAdmin.settings());
         }
@@ -211,6 +218,13 @@ final class Check {
             if (presence != null) {
                 presence.start(GATHER_MILLIS_MAX);
             }
+            StreamWorkload stream =
+                    hasStream && accessAdmin != null
+                            ? new StreamWorkload(context, load, accessAdmin)
+                            : null;
+            if (stream != null) {
+                stream.start(GATHER_MILLIS_MAX);
+            }
             if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
                         "some clients could not connect or subscribe: " + load.waiting());
@@ -257,11 +271,16 @@ final class Check {
                 presence.settle(settleMillis);
             }
             load.end();
+            if (stream != null) {
+                stream.settle(settleMillis);
+            }
+            boolean streamDeleted = stream == null || cleanUp(() -> stream.delete(settleMillis));
             boolean fleetDeleted = fleet == null || cleanUp(fleet::delete);
             boolean deleted =
                     usage != null
                             && fleetDeleted
                             && queuesDeleted
+                            && streamDeleted
                             && deleteSessions(context, plans);
             if (workers
                     != null) { // last, because deleting retained messages publishes to their queue

@@ -127,6 +127,9 @@ final class CheckOptions {
             description = "runs without full queues, delayed messages and dead letters")
     boolean noSmallQueues;
 
+    @Option(names = "--no-stream", description = "runs without a stream and its readers")
+    boolean noStream;
+
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
@@ -252,17 +255,21 @@ final class CheckOptions {
     /** The promises for full queues hold from feature level 3 on. Asks the nodes' programs. */
     boolean reachesFeatureLevel3() {
         return settings.stream().noneMatch(each -> each.matches("node\\.initialFeatureLevel=[12]"))
-                && supportsLevel3(program)
-                && (otherProgram == null || supportsLevel3(otherProgram));
+                && allAccept("node.initialFeatureLevel=3");
     }
 
-    private static boolean supportsLevel3(Path launcher) {
-        return Commands.attempt(
-                        launcher.toString(),
-                        "--print-config",
-                        "--set",
-                        "node.initialFeatureLevel=3")
-                .isEmpty();
+    /** Whether the nodes' programs have streams, which also need feature level 3. */
+    boolean supportsStreams() {
+        return allAccept("streams.check.filter=check");
+    }
+
+    private boolean allAccept(String setting) {
+        return accepts(program, setting)
+                && (otherProgram == null || accepts(otherProgram, setting));
+    }
+
+    private static boolean accepts(Path launcher, String setting) {
+        return Commands.attempt(launcher.toString(), "--print-config", "--set", setting).isEmpty();
     }
 
     /** True if a fault of one node must leave the clients of the other nodes connected. */

@@ -38,6 +38,7 @@ final class CheckIT {
                         "work-queue .* [1-9]\\d* rejected .* [1-9]\\d* dead letters",
                         "sink .* [1-9]\\d* rejected .*",
                         "session .* [1-9]\\d* rejected .*",
+                        "a stream replays .* kept",
                         "full queues: what a queue rejected .* kept")) {
             assertTrue(report.lines().anyMatch(line -> line.matches(limitHit)), limitHit);
         }

@@ -75,7 +75,7 @@ final class PlantedBugsIT {
         int settle = nodes * SETTLE_SECONDS;
         // No fleet: its setup would wait for what a bug has lost, and end without a verdict.
         String options =
-                "--nodes %d --fleet 0 --no-revocations --no-small-queues --busy-machine --faults %s --settle %d %s"
+                "--nodes %d --fleet 0 --no-revocations --no-small-queues --no-stream --busy-machine --faults %s --settle %d %s"
                         .formatted(nodes, faults, settle, more);
         CheckProgram.requireRootFor(options);
         long began = System.nanoTime();

@@ -23,10 +23,13 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.storage.StoreView;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Instant;
@@ -65,6 +68,11 @@ public final class Serving {
             ManualLoop loop,
             List<ManualLoop> shardLoops) {
         NodeSetup setup = world.setup;
+        // A catalog is bound to the shards of one start.
+        ShardFeatures features =
+                world.features.withStreams(
+                        StreamCatalog.of(
+                                world.features.streams().all().toArray(StreamSpec[]::new)));
         eventLoop = EmbeddedChannel.builder().ticker(world.ticker).build();
         EventLoopDeliveries deliveryLoops =
                 new EventLoopDeliveries(
@@ -94,7 +102,7 @@ public final class Serving {
                         retained,
                         setup.rights(),
                         world.clock,
-                        setup.shards().with(world.features),
+                        setup.shards().with(features),
                         metrics);
         all.set(shards);
         List<DeliveryLoop> local =
@@ -111,7 +119,7 @@ public final class Serving {
                         trie,
                         eventLoops,
                         core == null ? new LocalShardDelivery(1, shards) : dispatcher,
-                        world.features);
+                        features);
         publisher.set(core == null ? router : core.shardRouter(router));
         broker =
                 new Broker(
@@ -128,7 +136,7 @@ public final class Serving {
                         setup.access(),
                         new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
                         world.clock,
-                        new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, world.features));
+                        new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, features));
         connections = new ConnectionFactory(broker);
     }
 

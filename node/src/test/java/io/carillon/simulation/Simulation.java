@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of three nodes and its clients under everything at once; checks what was promised while
@@ -25,6 +26,7 @@ final class Simulation {
     private final Promises promises;
     private final Chaos chaos;
     private final ClientDriver crowd;
+    private @Nullable StreamReaders streams;
 
     /**
      * The outcome of a run.
@@ -59,7 +61,16 @@ final class Simulation {
 
     /** Runs so many seconds of chaos, then lets the cluster come to rest and checks it. */
     static Outcome run(long seed, int seconds, Chaos.Strength strength) {
+        return run(seed, seconds, strength, false);
+    }
+
+    /** Streams are optional, because they change what a seed does. */
+    static Outcome run(long seed, int seconds, Chaos.Strength strength, boolean withStreams) {
         Simulation simulation = new Simulation(seed, strength);
+        if (withStreams) {
+            simulation.streams = new StreamReaders(simulation.world, simulation.ledger);
+            simulation.crowd.clients().addAll(simulation.streams.persistentReaders());
+        }
         try {
             simulation.runAll(seconds);
         } catch (RuntimeException e) {
@@ -208,8 +219,14 @@ final class Simulation {
             world.bad("liveness: not all stays served after a heal: " + states());
         }
         List<SimClient> witnesses = crowd.witnesses();
+        if (streams != null) {
+            streams.connectFreshReaders(nodes);
+        }
         pass(REST_MILLIS);
         promises.checkAtEnd(witnesses);
+        if (streams != null) {
+            streams.checkAtEnd();
+        }
         for (SimNode node : nodes) {
             if (!passUntil(
                     REST_MILLIS, () -> node.running().serving.dispatcher.unansweredBytes() == 0)) {

@@ -33,6 +33,16 @@ class SimulationTest {
         assertEquals(List.of(), bad);
     }
 
+    @Test
+    void streamsAreReplayedThroughPartitionsAndCrashes() {
+        run(Seeds.of(8, 9), SECONDS, Strength.ALL, true);
+    }
+
+    @Test
+    void streamsAreReplayedWhileLeadersChange() {
+        run(Seeds.of(1_001), GENTLE_SECONDS, Strength.GENTLE, true);
+    }
+
     /** Some seconds after two nodes could not reach each other one of them is taken out. */
     @Test
     void nobodyNoticesThatANodeIsTakenForGone() {
@@ -60,8 +70,8 @@ class SimulationTest {
     void aSeedRepeatsARun() {
         long seed = Seeds.one(21);
         assertEquals(
-                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL),
-                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL));
+                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL, true),
+                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL, true));
     }
 
     @Test
@@ -70,12 +80,12 @@ class SimulationTest {
 
         Strength strength = Strength.valueOf(System.getProperty("carillon.strength", "ALL"));
         int seconds = strength == Strength.CUTS ? CUT_SECONDS : DEMANDED_SECONDS;
-        run(Seeds.of(100_000), seconds, strength);
+        run(Seeds.of(100_000), seconds, strength, Boolean.getBoolean("carillon.streams"));
     }
 
-    private static void run(LongStream seeds, int seconds, Strength strength) {
+    private static void run(LongStream seeds, int seconds, Strength strength, boolean streams) {
         List<Simulation.Outcome> all =
-                seeds.mapToObj(seed -> Simulation.run(seed, seconds, strength)).toList();
+                seeds.mapToObj(seed -> Simulation.run(seed, seconds, strength, streams)).toList();
         List<Simulation.Outcome> bad =
                 all.stream().filter(outcome -> !outcome.bad().isEmpty()).toList();
         assertEquals(List.of(), bad, "see the seeds of these runs");

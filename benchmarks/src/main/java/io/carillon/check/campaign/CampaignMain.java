@@ -127,6 +127,11 @@ public final class CampaignMain implements Callable<Integer> {
         passOn("--no-small-queues", enabled);
     }
 
+    @Option(names = "--no-stream", description = "as for a single run")
+    void setNoStream(boolean enabled) {
+        passOn("--no-stream", enabled);
+    }
+
     @Option(names = "--settle", paramLabel = "SECONDS", description = "as for a single run")
     void setSettle(int seconds) {
         roundOptions.addAll(List.of("--settle", Integer.toString(seconds)));

@@ -204,6 +204,12 @@ public sealed interface Event {
     /** A worker of that queue acknowledged a message. */
     record Processed(long nanos, int message) implements Event {}
 
+    /** A reader of the stream received a message; once for each QoS 2 exchange. */
+    record StreamRead(long nanos, String reader, int message) implements Event {}
+
+    /** The reader has had enough time to read the whole stream. */
+    record StreamReadEnded(long nanos, String reader) implements Event {}
+
     /** An event of a message to a small queue. These messages have their own numbering. */
     sealed interface OfSmallQueue extends Event {
         int message();

@@ -52,6 +52,7 @@ public final class Judge {
         for (SmallQueueRule.Promise promise : SmallQueueRule.Promise.values()) {
             rule(findings -> new SmallQueueRule(promise, offers, findings));
         }
+        rule(findings -> new StreamRule(messages, findings));
     }
 
     private void rule(Function<Findings, Rule> maker) {

@@ -45,7 +45,8 @@ public record Violation(
             case Event.PresenceReported reported -> near && clients.contains(reported.client());
             case Event.PresenceExpected expected -> near && clients.contains(expected.client());
             case Event.Processed processed -> messages.contains(processed.message());
-            case Event.ProbingEnded _, Event.WorkQueueOpened _ -> false;
+            case Event.StreamRead read -> messages.contains(read.message());
+            case Event.ProbingEnded _, Event.StreamReadEnded _, Event.WorkQueueOpened _ -> false;
             case Event.Held _, Event.SinkOpened _, Event.FleetSettled _ -> near;
             case Event.DeviceWill will ->
                     clients.contains(will.client())

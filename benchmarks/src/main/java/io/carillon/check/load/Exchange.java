@@ -171,7 +171,7 @@ final class Exchange {
     }
 
     private void recordAcknowledged(BrokerConnection connection, int message) {
-        context.countAcknowledged();
+        context.countAcknowledged(message);
         context.record(
                 new Event.Acknowledged(context.nanos(), plan.id(), connection.number(), message));
     }

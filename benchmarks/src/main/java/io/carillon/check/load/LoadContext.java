@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ public final class LoadContext implements AutoCloseable {
     private int lastConnection;
     private boolean publishing;
     private boolean churning;
+    private final BitSet acknowledgedMessages = new BitSet();
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong delivered = new AtomicLong();
 
@@ -105,7 +107,13 @@ public final class LoadContext implements AutoCloseable {
         return ++lastMessage;
     }
 
-    void countAcknowledged() {
+    /** A copy of the numbers of all acknowledged messages. */
+    public BitSet acknowledgedMessages() {
+        return (BitSet) acknowledgedMessages.clone();
+    }
+
+    void countAcknowledged(int message) {
+        acknowledgedMessages.set(message);
         acknowledged.incrementAndGet();
     }
 
@@ -127,7 +135,7 @@ public final class LoadContext implements AutoCloseable {
     }
 
     /** True while clients take their random actions. */
-    boolean churning() {
+    public boolean churning() {
         return churning;
     }
 

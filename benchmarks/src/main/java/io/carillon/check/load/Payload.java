@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param will whether the number is that of a connection whose will it is, and not a message's
  */
-record Payload(boolean will, int number) {
+public record Payload(boolean will, int number) {
 
     byte[] bytes(String run) {
         String text = run + (will ? " will " : " message ") + number;
@@ -16,7 +16,7 @@ record Payload(boolean will, int number) {
     }
 
     /** What the bytes mean, or null if they are not of that run. */
-    static @Nullable Payload of(byte[] bytes, String run) {
+    public static @Nullable Payload of(byte[] bytes, String run) {
         String[] words = new String(bytes, StandardCharsets.UTF_8).split(" ", -1);
         boolean ours = words.length == 3 && words[0].equals(run) && words[2].matches("\\d{1,9}");
         return ours ? new Payload(words[1].equals("will"), Integer.parseInt(words[2])) : null;

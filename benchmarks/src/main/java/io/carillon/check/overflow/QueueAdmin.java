@@ -1,8 +1,8 @@
 package io.carillon.check.overflow;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import io.carillon.api.v1.ConnectorServiceGrpc;
+import static io.carillon.check.access.RetryingAdmin.connectors;
+import static io.carillon.check.access.RetryingAdmin.timed;
+
 import io.carillon.api.v1.DeadLetterSelection;
 import io.carillon.api.v1.DeleteConnectorRequest;
 import io.carillon.api.v1.ListWorkQueuesRequest;
@@ -13,28 +13,25 @@ import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.WorkQueueServiceGrpc;
 import io.carillon.check.access.AccessAdmin;
+import io.carillon.check.access.RetryingAdmin;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.SmallQueue;
 import io.carillon.check.load.LoadContext;
-import io.carillon.testing.HarnessException;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.AbstractStub;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Creates and deletes the small queues, and replays their dead letters. Blocks. */
-record QueueAdmin(LoadContext context, AccessAdmin admin) {
+record QueueAdmin(LoadContext context, RetryingAdmin admin) {
     /** Of the work queue, the sink, the client class and its user. */
     static final String NAME = "undersized";
 
     static final int CAPACITY = 20;
 
-    private static final int TIMEOUT_SECONDS = 8;
-    private static final int ATTEMPTS = 30;
+    QueueAdmin(LoadContext context, AccessAdmin admin) {
+        this(context, new RetryingAdmin(context, admin, "the small queues", "--no-small-queues"));
+    }
 
     /** Outside the run's other topics, so that these queues reject no other message. */
     static String topic(SmallQueue queue) {
@@ -44,7 +41,8 @@ record QueueAdmin(LoadContext context, AccessAdmin admin) {
     /** Returns the secret of the user whose session queue is small. */
     String create(String sinkUrl) throws InterruptedException {
         PutConnectorRequest workQueue =
-                definition(
+                RetryingAdmin.definition(
+                        NAME,
                         Map.of(
                                 "filter",
                                 topic(SmallQueue.WORK_QUEUE),
@@ -53,7 +51,8 @@ record QueueAdmin(LoadContext context, AccessAdmin admin) {
                                 "ackTimeout",
                                 "20s"));
         PutConnectorRequest sink =
-                definition(
+                RetryingAdmin.definition(
+                        NAME,
                         Map.of(
                                 "topics",
                                 topic(SmallQueue.SINK),
@@ -67,32 +66,23 @@ record QueueAdmin(LoadContext context, AccessAdmin admin) {
                                 "1s",
                                 "http.url",
                                 sinkUrl));
-        retry(
+        admin.retry(
                 channel -> connectors(channel).putWorkQueue(workQueue),
                 change -> change.getPendingNodesCount() == 0);
-        retry(
+        admin.retry(
                 channel -> connectors(channel).putSink(sink),
                 change -> change.getPendingNodesCount() == 0);
-        retry(
+        admin.retry(
                 channel ->
                         timed(WorkQueueServiceGrpc.newBlockingStub(channel))
                                 .listWorkQueues(ListWorkQueuesRequest.getDefaultInstance()),
                 list -> list.getQueuesList().stream().noneMatch(each -> each.getNode().isEmpty()));
         PutUserRequest user =
                 PutUserRequest.newBuilder().setName(NAME).setGenerateSecret(true).build();
-        return retry(
+        return admin.retry(
                         channel -> timed(UserServiceGrpc.newBlockingStub(channel)).putUser(user),
                         _ -> true)
                 .getSecret();
-    }
-
-    private static PutConnectorRequest definition(Map<String, Object> keys) {
-        Struct.Builder config = Struct.newBuilder();
-        keys.forEach(
-                (key, value) ->
-                        config.putFields(
-                                key, Value.newBuilder().setStringValue(value.toString()).build()));
-        return PutConnectorRequest.newBuilder().setName(NAME).setConfig(config).build();
     }
 
     void replayDeadLetters() {
@@ -114,7 +104,7 @@ record QueueAdmin(LoadContext context, AccessAdmin admin) {
 
     private void replay(SmallQueue queue, Function<Channel, Long> request) {
         try {
-            long count = call(request);
+            long count = admin.call(request);
             if (count > 0) {
                 context.record(new Event.DeadLettersReplayed(context.nanos(), queue, count));
             }
@@ -126,41 +116,7 @@ record QueueAdmin(LoadContext context, AccessAdmin admin) {
     void delete() throws InterruptedException {
         DeleteConnectorRequest request =
                 DeleteConnectorRequest.newBuilder().setName(NAME).setForce(true).build();
-        retry(channel -> connectors(channel).deleteWorkQueue(request), _ -> true);
-        retry(channel -> connectors(channel).deleteSink(request), _ -> true);
-    }
-
-    private <T> T retry(Function<Channel, T> request, Predicate<T> done)
-            throws InterruptedException {
-        String last = "";
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            try {
-                T response = call(request);
-                if (done.test(response)) {
-                    return response;
-                }
-                last = "the change is not in effect on all nodes";
-            } catch (StatusRuntimeException e) {
-                last = String.valueOf(e.getMessage());
-            }
-            TimeUnit.SECONDS.sleep(1);
-        }
-        throw new HarnessException(
-                "cannot manage the small queues: "
-                        + last
-                        + "; see the nodes' logs, or use --no-small-queues");
-    }
-
-    private <T> T call(Function<Channel, T> request) {
-        int node = context.brokers().pickRandom(ThreadLocalRandom.current());
-        return admin.call(context.brokers().address(node).getAddress(), request);
-    }
-
-    private static ConnectorServiceGrpc.ConnectorServiceBlockingStub connectors(Channel channel) {
-        return timed(ConnectorServiceGrpc.newBlockingStub(channel));
-    }
-
-    private static <S extends AbstractStub<S>> S timed(S stub) {
-        return stub.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        admin.retry(channel -> connectors(channel).deleteWorkQueue(request), _ -> true);
+        admin.retry(channel -> connectors(channel).deleteSink(request), _ -> true);
     }
 }

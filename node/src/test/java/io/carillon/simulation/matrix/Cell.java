@@ -54,6 +54,7 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
                 && (receiver.isShared()
                         || receiver.isBroadcast()
                         || receiver == Receiver.WORK_QUEUE
+                        || receiver == Receiver.STREAM
                         || receiver == Receiver.RETAINED_STORE)) {
             return "retained messages are replayed to one non-shared subscription";
         } else if (entry == Entry.RETAINED_REPLAY && condition == Condition.READER_DENIED) {
@@ -67,7 +68,7 @@ record Cell(boolean clustered, Entry entry, Receiver receiver, Condition conditi
      * disk.
      */
     boolean isFull() {
-        return condition.limitsQueue()
+        return (condition.limitsQueue() && receiver.overflow != Receiver.Overflow.NONE)
                 || (condition == Condition.FULL_BY_MEMORY && receiver.isClean());
     }
 

@@ -17,6 +17,8 @@ import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.simulation.NodeSetup;
 import io.carillon.simulation.Testbed;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -88,7 +90,7 @@ final class CellSettings {
                         InternalQueues.of(Map.of(internalId, small)),
                         memoryBytes,
                         sessions,
-                        features(cell, small, presence));
+                        features(cell, small, presence).withStreams(streams(cell)));
         return new NodeSetup(
                 shards,
                 clients,
@@ -129,6 +131,14 @@ final class CellSettings {
                         new Provenance(
                                 cell.hasProvenance() ? List.of(cell.entry().filter()) : List.of(),
                                 InstantSource.fixed(Instant.EPOCH)));
+    }
+
+    private static StreamCatalog streams(Cell cell) {
+        return cell.receiver() == Receiver.STREAM
+                ? StreamCatalog.of(
+                        new StreamSpec(
+                                StreamDestination.STREAM, cell.entry().filter(), 0, 1 << 20, 0))
+                : StreamCatalog.of();
     }
 
     /** A presence event has about 200 bytes. From 1 KiB on, a pending broadcast stays on disk. */

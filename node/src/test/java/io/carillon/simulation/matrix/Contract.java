@@ -106,6 +106,7 @@ final class Contract {
         return cell.isFull()
                 && !entry.movesStoredMessages()
                 && switch (cell.receiver().overflow) {
+                    case NONE -> false;
                     case SILENT_DROP -> true;
                     case REPORTED_DROP -> !entry.reportsErrors();
                     case REJECT -> !entry.qos.acknowledged();
@@ -131,6 +132,7 @@ final class Contract {
     void checkResult() {
         fixture.bystanders.forEach(each -> checkCopies(each.received));
         destination.received().forEach(this::checkCopies);
+        destination.checkStored();
         messages.forEach(this::checkAnswer);
         if (cell.hasProvenance()) {
             destination.received().forEach(each -> each.messages.forEach(this::checkProvenance));

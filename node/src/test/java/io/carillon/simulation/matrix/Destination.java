@@ -17,6 +17,9 @@ interface Destination {
     /** Called when all messages have been routed. */
     default void publishingEnded() {}
 
+    /** Checks what it stores beside the messages. */
+    default void checkStored() {}
+
     /** One for each session that must receive all messages. */
     List<Received> received();
 

@@ -86,6 +86,7 @@ class PublishMatrixTest {
                 || (cell.condition() == Condition.FULL_AND_LEADER_CHANGE
                         && (cell.entry().movesStoredMessages()
                                 || cell.receiver() == Receiver.WORK_QUEUE
+                                || cell.receiver() == Receiver.STREAM
                                 || cell.entry() == Entry.MQTT5_QOS1
                                 || cell.entry() == Entry.MQTT311_QOS2));
     }

@@ -19,10 +19,13 @@ enum Receiver {
     SLOW_SINK(QueueKind.SINK, Overflow.REJECT),
     DROPPING_SINK(QueueKind.SINK, Overflow.SILENT_DROP),
     BRIDGE(QueueKind.BRIDGE, Overflow.REPORTED_DROP),
-    RETAINED_STORE(null, Overflow.REPORTED_DROP);
+    RETAINED_STORE(null, Overflow.REPORTED_DROP),
+    STREAM(null, Overflow.NONE);
 
     /** What a full receiver does with a new message. Every drop is counted. */
     enum Overflow {
+        /** Only its readers' queues fill up, and they continue from their positions. */
+        NONE,
         SILENT_DROP,
         REPORTED_DROP,
         REJECT
@@ -53,6 +56,7 @@ enum Receiver {
             case WORK_QUEUE -> new WorkQueueDestination(fixture);
             case SLOW_SINK, DROPPING_SINK -> new SinkDestination(fixture);
             case RETAINED_STORE -> new RetainedDestination(fixture);
+            case STREAM -> new StreamDestination(fixture);
         };
     }
 

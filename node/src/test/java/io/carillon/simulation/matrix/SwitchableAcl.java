@@ -8,7 +8,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Author;
+import io.carillon.record.Principal;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.ReplayRights;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,14 @@ final class SwitchableAcl implements Authorizer, PublishRights {
     @Override
     public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         return allows(identity.userName(), filter.pattern());
+    }
+
+    @Override
+    public CompletableFuture<ReplayRights> ofReader(String clientId, Principal principal) {
+        String user = principal.userName();
+        return CompletableFuture.completedFuture(
+                new ReplayRights(
+                        _ -> !deniedUser.equals(user), topic -> allows(user, topic.name())));
     }
 
     @Override

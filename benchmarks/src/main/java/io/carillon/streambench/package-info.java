@@ -1,0 +1,5 @@
+/** Measures streams on a standalone node. */
+@NullMarked
+package io.carillon.streambench;
+
+import org.jspecify.annotations.NullMarked;
