@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.admin.message.SubscriptionSearch;
+import io.carillon.api.Refused;
+import io.carillon.api.between.FindSubscriptions;
+import io.carillon.api.between.Subscriptions;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
@@ -27,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A new leader serves before it has loaded all connected sessions. */
@@ -150,6 +155,26 @@ class DeferredSessionsTest {
         assertEquals(new ShardSize(DEVICES, 0), size.resultNow());
         run();
         assertEquals(DEVICES, seen.resultNow());
+    }
+
+    @Test
+    void aSubscriptionSearchWaitsForTheLoad() throws Refused {
+        elect();
+        runRequests();
+        Supplier<List<Integer>> led =
+                () -> {
+                    run();
+                    return List.of(0);
+                };
+        Subscriptions found =
+                new SubscriptionSearch("n1", trie.directory(), shards, led)
+                        .find(
+                                FindSubscriptions.newBuilder()
+                                        .setTopic("dev/1999/cmd")
+                                        .setPageSize(10)
+                                        .build());
+        assertEquals(1, found.getSubscriptionsCount());
+        assertEquals(List.of(0), found.getCoverage().getLedList());
     }
 
     @Test

@@ -20,10 +20,11 @@ import io.carillon.topic.SubscriptionIndex;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds subscriptions of those who get their messages from this node. Blocks no loop. */
-final class SubscriptionSearch {
+public final class SubscriptionSearch {
     private record Found(String clientId, Subscription subscription) {
         static final Comparator<Found> ORDER =
                 Comparator.comparing(Found::filter, TopicOrder.INSTANCE)
@@ -46,9 +47,12 @@ final class SubscriptionSearch {
     private final String node;
     private final SubscriptionIndex directory;
     private final Shards shards;
-    private final LedShards led;
 
-    SubscriptionSearch(String node, SubscriptionIndex directory, Shards shards, LedShards led) {
+    /** See {@link LedShards#now}, which waits until their sessions are in the trie. */
+    private final Supplier<List<Integer>> led;
+
+    public SubscriptionSearch(
+            String node, SubscriptionIndex directory, Shards shards, Supplier<List<Integer>> led) {
         this.shards = shards;
         this.node = node;
         this.directory = directory;
@@ -56,7 +60,7 @@ final class SubscriptionSearch {
     }
 
     /** The first ones behind the page before, by filter and client id. */
-    Subscriptions find(FindSubscriptions wanted) throws Refused {
+    public Subscriptions find(FindSubscriptions wanted) throws Refused {
         PageOf<Found> page = new PageOf<>(Found.ORDER, wanted.getPageSize());
         Glob filters = new Glob(wanted.getFilter());
         Glob clients = new Glob(wanted.getClientId());
@@ -69,14 +73,16 @@ final class SubscriptionSearch {
                         page.add(found);
                     }
                 };
+        List<Integer> ledBefore = led.get();
         forEach(wanted, filters, (subscriber, one) -> each.accept(subscriber.clientId(), one));
         if (shards.metrics().subscriptionsEvicted.get() > 0) {
-            for (int shard : led.now()) {
+            for (int shard : ledBefore) {
                 forEachEvicted(shard, wanted, each);
             }
         }
+        List<Integer> covered = led.get().stream().filter(ledBefore::contains).toList();
         Subscriptions.Builder answer =
-                Subscriptions.newBuilder().setCoverage(led.coverage(led.now()));
+                Subscriptions.newBuilder().setCoverage(new LedShards(shards).coverage(covered));
         for (Found one : page.things(Found::bytes, AdminViews.PAGE_BYTES)) {
             answer.addSubscriptions(
                     AdminViews.subscription(one.clientId(), one.subscription(), node));
