@@ -98,6 +98,13 @@ public final class Outbox {
         return sender != null && !sender.hasWindow();
     }
 
+    /** True if one more message would fit into the connected client's initial window. */
+    public boolean fitsWindow() {
+        return sender != null
+                && Math.min(messages, sender.inflight() + nextSeq - sender.ready.nextSeq())
+                        < sender.window;
+    }
+
     /** Committed messages that wait for the connected client's window. */
     long unsent() {
         return sender == null ? 0 : Math.min(messages, committedSeq - sender.ready.nextSeq());

@@ -27,7 +27,7 @@ public final class OutboxSender {
 
     final ReadAhead ready;
     private final Outbox queue;
-    private final int window;
+    final int window;
     private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
     private long inflightBytes;
     private @Nullable GrowingWindow growing;

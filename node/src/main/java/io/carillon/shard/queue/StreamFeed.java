@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * after it share a record, so a failover neither skips nor repeats a message.
  */
 public final class StreamFeed implements ReaderSession {
-    // How far the queue is filled ahead of the messages in flight.
-    private static final int UNSENT_MAX = 128;
+
     private static final long QUEUE_BYTES_MAX = 1024 * 1024;
 
     private final ShardContext shard;
@@ -91,11 +90,13 @@ public final class StreamFeed implements ReaderSession {
         return shard.rights().ofReader(client.id, client.principal);
     }
 
+    /** Only what is sent at once is copied, so an erasure or a revocation covers all the rest. */
     @Override
     public boolean hasRoom(int bytes) {
         Outbox outbox = session.outbox();
         long unsent = outbox.messages() - outbox.inflight();
-        return (unsent <= 0 || (unsent < UNSENT_MAX && outbox.size().bytes() < QUEUE_BYTES_MAX))
+        return outbox.fitsWindow()
+                && (unsent <= 0 || outbox.size().bytes() < QUEUE_BYTES_MAX)
                 && writer.hasRoom(bytes)
                 && shard.journal().takesMore();
     }

@@ -119,7 +119,7 @@ final class StreamReaderTest {
         fast.subscribe(ALL, null);
         bench.publish(1_500);
         fast.expect(0, 1_500);
-        assertTrue(bench.nodes.node(0).shards.metrics().queues.entered.sum() <= 138);
+        assertTrue(bench.nodes.node(0).shards.metrics().queues.entered.sum() <= 10);
         reader.acknowledges = true;
         reader.expect(0, 1_500);
     }
