@@ -34,6 +34,8 @@ final class FakeChannel implements ClientChannel {
     /** Whether it says that it takes no more. */
     boolean congested;
 
+    boolean holdsPublish;
+
     /** After so many packets it says so by itself. */
     int congestedFrom = Integer.MAX_VALUE;
 
@@ -84,6 +86,11 @@ final class FakeChannel implements ClientChannel {
     @Override
     public boolean congested() {
         return congested || sent.size() >= congestedFrom;
+    }
+
+    @Override
+    public boolean holdsPublish() {
+        return holdsPublish;
     }
 
     @Override

@@ -149,6 +149,24 @@ class WillTest {
     }
 
     @Test
+    void aTakeoversWillFollowsABatchedMessage() {
+        for (var options : List.of(WITH_WILL, TRANSIENT.will("will", "bye", 0))) {
+            FakeChannel old = TestClient.connect(node, "d", options).channel;
+            old.holdsPublish = true;
+            var detach = old.whenClosed;
+            old.whenClosed = _ -> {};
+            TestClient.ask(node, "d", DURABLE.clean());
+            node.advanceSeconds(1);
+            assertEquals(NOTHING, wills());
+            detach.accept(Objects.requireNonNull(old.attached));
+            node.run();
+            assertEquals(BYE, wills());
+            node.advanceSeconds(10);
+            assertEquals(NOTHING, wills());
+        }
+    }
+
+    @Test
     void aTakeoverKeepsADelayedWillBackWhileTheSessionGoesOn() {
         TestClient.connect(node, "d", DELAYED);
         TestClient.connect(node, "d", DELAYED);

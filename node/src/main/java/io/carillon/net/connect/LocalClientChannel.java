@@ -74,6 +74,11 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     @Override
+    public boolean holdsPublish() {
+        return connection.holdsPublish();
+    }
+
+    @Override
     public boolean isOpen() {
         return connection.channel().isOpen();
     }

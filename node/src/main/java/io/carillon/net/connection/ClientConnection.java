@@ -60,6 +60,7 @@ public final class ClientConnection implements Watcher.Party {
     private final Outbound out;
     private final ReadGate gate;
     private final Broker broker;
+    private volatile boolean holdsPublish;
     private @Nullable SlowReader slowReader;
     private @Nullable Lookahead lookahead;
     private Stage stage;
@@ -129,6 +130,16 @@ public final class ClientConnection implements Watcher.Party {
 
     public Outbound out() {
         return out;
+    }
+
+    /** True while a received message waits for its batch. */
+    @AnyThread
+    public boolean holdsPublish() {
+        return holdsPublish;
+    }
+
+    public void setHoldsPublish(boolean holds) {
+        holdsPublish = holds;
     }
 
     public ReadGate gate() {

@@ -43,6 +43,11 @@ public interface ClientChannel {
     /** Confirms {@code SessionCommand.Recheck.PAUSE}, in order with {@link #send}. */
     default void paused() {}
 
+    /** True while a received message waits for its batch; closing routes it. Any thread. */
+    default boolean holdsPublish() {
+        return false;
+    }
+
     /** False if the connection is known to be closed. Any thread. */
     default boolean isOpen() {
         return true;

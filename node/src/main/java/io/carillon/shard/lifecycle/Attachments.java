@@ -243,7 +243,7 @@ public final class Attachments {
                 barrier.unannounced(client.id, row.attachment(), row.caller());
             }
             if (willDue) {
-                sessions.replaced(client);
+                sessions.replaced(client, old != null && old.holdsPublish());
             }
         }
         if (!resumed) {
@@ -378,6 +378,9 @@ public final class Attachments {
     /** A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */
     public void detach(String clientId, long attachment, SessionCommand.Detach end) {
         boolean dropWill = end.dropWill();
+        if (!shard.settings().isClustered()) {
+            sessions.replacedEnded(attachment, dropWill); // before the successor's CONNACK
+        }
         barrier.ended(clientId, attachment);
         Client client = shard.clients().get(clientId);
         if (client == null || client.channel == null || client.attachment != attachment) {

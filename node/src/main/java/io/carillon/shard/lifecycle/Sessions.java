@@ -467,9 +467,11 @@ public final class Sessions implements EvictedSessions.Host {
     /**
      * Another connection replaces the client's: its will is due, unless it turns out that the
      * client had said goodbye.
+     *
+     * @param holdsPublish the connection has yet to route a message, which precedes the will
      */
-    void replaced(Client client) {
-        if (shard.settings().isClustered()) {
+    void replaced(Client client, boolean holdsPublish) {
+        if (shard.settings().isClustered() || holdsPublish) {
             SessionRow due = takeWill(client, 0);
             if (due != null) {
                 replacedWills.await(due);

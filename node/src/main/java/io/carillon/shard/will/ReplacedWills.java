@@ -11,6 +11,9 @@ import java.util.Map;
  * a while has not heard of one. Bounded by the connections of that while. On the shard's loop.
  */
 public final class ReplacedWills {
+    /** A standalone node waits only for a connection that holds a batched message. */
+    private static final long STANDALONE_MILLIS_MAX = 5_000;
+
     private final ShardContext shard;
     private final Wills wills;
 
@@ -27,7 +30,11 @@ public final class ReplacedWills {
         wills.due(will);
         wills.prefetch(will);
         waiting.put(will.attachment(), StoredWills.connected(will));
-        shard.schedule(shard.settings().reattachMillis(), () -> timedOut(will));
+        long millis =
+                shard.settings().isClustered()
+                        ? shard.settings().reattachMillis()
+                        : STANDALONE_MILLIS_MAX;
+        shard.schedule(millis, () -> timedOut(will));
     }
 
     private void timedOut(SessionRow will) {
