@@ -91,8 +91,10 @@ test('a client stays connected through three token lifetimes and a key rotation'
   for (let second = 0; second <= 3 * SHORT_SECONDS; second++) {
     if (second === SHORT_SECONDS) provider.rotate();
     await renew(client, 'short');
-    client.publish('$delayed/1/data', 'tick');
-    const [topic] = await Promise.race([once(client, 'message'), once(client, 'close')]);
+    // QoS 0 may be dropped while the new cluster still moves its leaders.
+    const stored = client.publishAsync('$delayed/1/data', 'tick', { qos: 1 });
+    const message = once(client, 'message');
+    const [topic] = await Promise.race([stored.then(() => message), once(client, 'close')]);
     assert.equal(topic, 'data');
   }
   assert.equal((await expired)[0].reasonCode, 0xa0);
