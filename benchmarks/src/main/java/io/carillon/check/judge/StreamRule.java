@@ -5,6 +5,7 @@ import io.carillon.check.judge.Messages.Message;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -29,8 +30,8 @@ final class StreamRule implements Rule {
 
     @Override
     public void observe(Event event) {
-        if (event instanceof Event.StreamRead read
-                && messages.get(read.message()) instanceof Message message) {
+        if (event instanceof Event.StreamRead read && messages.get(read.message()) != null) {
+            Message message = Objects.requireNonNull(messages.get(read.message()));
             readers.computeIfAbsent(read.reader(), Reader::new).read(message, read.nanos());
         } else if (event instanceof Event.StreamReadEnded ended) {
             readers.computeIfAbsent(ended.reader(), Reader::new).checkComplete();

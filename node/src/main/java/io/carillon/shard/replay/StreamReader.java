@@ -272,8 +272,9 @@ final class StreamReader {
         var _ = future.whenComplete((_, _) -> session.post(() -> completed(future, then)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the current request counts
     private <T> void completed(CompletableFuture<T> future, Consumer<T> then) {
-        if (future.equals(request)) {
+        if (future == request) {
             request = null;
             paused = future.isCompletedExceptionally();
             if (!paused) {
