@@ -5,6 +5,7 @@ import static io.carillon.shard.TestStream.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.budget.DiskBudget;
@@ -122,6 +123,16 @@ class StreamStorageTest {
         assertTrue(stream.bytes() <= max && stream.bytes() > max - 2 * size, "" + stream.bytes());
         assertTrue(stream.rows("il") <= 2L * kept.size());
         assertEquals(count - kept.size(), stream.page(query("#").at(start)).overtaken());
+    }
+
+    @Test
+    void readersOfALargeMessageShareItsPayload() {
+        stream.publish("dev/1", "a".repeat(100_000));
+        stream.publish("dev/1", "b".repeat(100_000));
+        List<StreamEntry> first = stream.entries(query("#"));
+        List<StreamEntry> second = stream.entries(query("dev/1"));
+        assertEquals(first, second);
+        assertSame(first.getLast().message().payload(), second.getLast().message().payload());
     }
 
     @Test

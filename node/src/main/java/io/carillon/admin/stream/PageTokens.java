@@ -16,18 +16,26 @@ import java.util.zip.CRC32C;
 /** The page tokens of a query. They hold its resolved times, so that -1h does not move. */
 record PageTokens(ReadStreamRequest request) {
 
-    String encode(StreamRead read) {
+    /**
+     * How far a query has come.
+     *
+     * @param oldest the position at which a newest-first query should end; empty on its first page
+     */
+    record Progress(StreamRead read, List<Long> oldest) {}
+
+    String encode(StreamRead read, List<Long> oldest) {
         QueryCursor.Builder cursor =
                 QueryCursor.newBuilder()
+                        .addAllOldest(oldest)
                         .setSinceMillis(read.sinceMillis())
                         .setUntilMillis(read.untilMillis());
         Arrays.stream(read.position()).forEach(cursor::addPosition);
         return Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(cursor.setChecksum(checksum(read)).build().toByteArray());
+                .encodeToString(cursor.setChecksum(checksum(read, oldest)).build().toByteArray());
     }
 
-    StreamRead resume(StreamRead start) throws Refused {
+    Progress resume(StreamRead start) throws Refused {
         try {
             QueryCursor cursor =
                     QueryCursor.parseFrom(Base64.getUrlDecoder().decode(request.getPageToken()));
@@ -37,18 +45,21 @@ record PageTokens(ReadStreamRequest request) {
                                     cursor.getPositionList().stream()
                                             .mapToLong(Long::longValue)
                                             .toArray());
-            if (checksum(read) != cursor.getChecksum()
+            List<Long> oldest = cursor.getOldestList();
+            if (checksum(read, oldest) != cursor.getChecksum()
+                    || oldest.size() != (read.newestFirst() ? read.position().length : 0)
+                    || oldest.stream().anyMatch(offset -> offset < StreamRead.START)
                     || read.sinceMillis() < 0
                     || read.untilMillis() < 0) {
                 throw invalid();
             }
-            return read;
+            return new Progress(read, oldest);
         } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
             throw invalid();
         }
     }
 
-    private int checksum(StreamRead read) {
+    private int checksum(StreamRead read, List<Long> oldest) {
         List<Object> parts =
                 List.of(
                         read.stream().key(),
@@ -58,7 +69,8 @@ record PageTokens(ReadStreamRequest request) {
                         request.getUntil(),
                         read.sinceMillis(),
                         read.untilMillis(),
-                        Arrays.toString(read.position()));
+                        Arrays.toString(read.position()),
+                        oldest);
         CRC32C sum = new CRC32C();
         sum.update(parts.toString().getBytes(UTF_8));
         return (int) sum.getValue();

@@ -36,9 +36,6 @@ final class QueryTimes {
         if (text.matches("\\d{4}-.*")) {
             return OffsetDateTime.parse(text).toInstant().toEpochMilli();
         }
-        if (text.matches("[1-9]\\d{0,13}")) {
-            throw new DateTimeException("seconds or milliseconds would silently mean the 1970s");
-        }
         // As in kubectl logs, 1h means an hour ago.
         return StreamOffset.parse(text.matches("\\d+[a-z].*") ? "-" + text : text, nowMillis)
                 .millis();

@@ -14,6 +14,7 @@ import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamStore;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,8 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
 
     ReadStreamResponse page(StreamId stream, TopicFilter filter, long nowMillis) throws Refused {
         int size = MergedPage.size(request.getPageSize());
-        StreamRead read = start(StreamRead.of(stream, filter), nowMillis);
+        PageTokens.Progress start = start(StreamRead.of(stream, filter), nowMillis);
+        StreamRead read = start.read();
         ReadStreamResponse.Builder response = ReadStreamResponse.newBuilder();
         long began = System.nanoTime();
         int bytes = 0;
@@ -45,17 +47,21 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
                 bytes += entry.bytes();
             }
             response.setGap(response.getGap() || page.overtaken() > 0);
-            if (page.atEnd()) {
-                return response.build();
-            }
             read = read.at(page.next());
+            if (page.atEnd()) {
+                return response.setGap(response.getGap() || endedEarly(read, start.oldest()))
+                        .build();
+            }
         } while (response.getMessagesCount() < size
                 && bytes < MergedPage.BYTES_MAX
                 && System.nanoTime() - began < SCAN_NANOS);
-        return response.setNextPageToken(new PageTokens(request).encode(bounded(read))).build();
+        List<Long> oldest =
+                read.newestFirst() && start.oldest().isEmpty() ? oldest(read) : start.oldest();
+        return response.setNextPageToken(new PageTokens(request).encode(bounded(read), oldest))
+                .build();
     }
 
-    private StreamRead start(StreamRead all, long nowMillis) throws Refused {
+    private PageTokens.Progress start(StreamRead all, long nowMillis) throws Refused {
         StreamRead read = request.getNewestFirst() ? all.reversed() : all;
         if (!request.getPageToken().isEmpty()) {
             return new PageTokens(request).resume(read);
@@ -66,7 +72,31 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
         if (since > until) {
             throw new Refused(Code.INVALID_ARGUMENT, "since is later than until; swap them");
         }
-        return read.between(since, until);
+        return new PageTokens.Progress(read.between(since, until), List.of());
+    }
+
+    private List<Long> oldest(StreamRead read) throws Refused {
+        StreamPage first =
+                fetch(
+                        StreamRead.of(read.stream(), read.filter())
+                                .between(read.sinceMillis(), read.untilMillis())
+                                .limit(1, 1));
+        long[] position = first.next().clone();
+        first.entries().forEach(entry -> position[entry.partition()] = entry.offset());
+        return Arrays.stream(position).boxed().toList();
+    }
+
+    /**
+     * Whether retention removed the rest of a newest-first query, which only a forward read sees.
+     */
+    private boolean endedEarly(StreamRead end, List<Long> oldest) throws Refused {
+        if (oldest.isEmpty()) {
+            return false;
+        }
+        long[] unread = new long[oldest.size()];
+        Arrays.setAll(
+                unread, i -> oldest.get(i) < end.position()[i] ? oldest.get(i) : StreamRead.START);
+        return fetch(end.reversed().at(unread).limit(1, 1)).overtaken() > 0;
     }
 
     /**

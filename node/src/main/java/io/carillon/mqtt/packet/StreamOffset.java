@@ -15,6 +15,9 @@ public record StreamOffset(long millis) {
     public static final StreamOffset EARLIEST = new StreamOffset(0);
     public static final StreamOffset LATEST = new StreamOffset(Long.MAX_VALUE);
 
+    /** As microseconds, these would mean the 1970s and replay the whole stream. */
+    private static final Pattern SECONDS_OR_MILLIS = Pattern.compile("[1-9][0-9]{0,13}");
+
     private static final Pattern MICROSECONDS = Pattern.compile("[0-9]{1,17}");
     private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
     private static final Pattern AGO = Pattern.compile("-(" + AMOUNT.pattern() + "){1,5}");
@@ -26,6 +29,10 @@ public record StreamOffset(long millis) {
         }
         if (text.equals("latest")) {
             return LATEST;
+        }
+        if (SECONDS_OR_MILLIS.matcher(text).matches()) {
+            throw new InvalidTopic(
+                    "the stream offset is too small; give Unix microseconds, not seconds or milliseconds");
         }
         if (MICROSECONDS.matcher(text).matches()) {
             return new StreamOffset(Long.parseLong(text) / 1_000);

@@ -22,6 +22,7 @@ import io.carillon.stream.partition.PartitionResponse.Erased;
 import io.carillon.stream.partition.PartitionResponse.Offset;
 import io.carillon.stream.partition.PartitionResponse.Slice;
 import io.carillon.stream.partition.PartitionResponse.Usage;
+import io.carillon.stream.partition.SharedPayloads;
 import io.carillon.timing.ThrottledLog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +54,7 @@ final class PartitionServer {
     private final ShardContext shard;
     private final StreamCatalog catalog;
     private final Partitions partitions;
+    private final SharedPayloads payloads = new SharedPayloads();
     private final ThrottledLog errors = new ThrottledLog();
 
     /** About one per node and partition. */
@@ -133,7 +135,8 @@ final class PartitionServer {
                 return;
             }
             journal.flush();
-            PartitionResponse response = respond(partition, spec, call.request());
+            PartitionResponse response =
+                    payloads.share(call.id(), respond(partition, spec, call.request()));
             journal.whenDurable(() -> call.result().complete(response), failed);
         } catch (RuntimeException e) {
             if (!(e instanceof ShardStopped) && errors.isDue()) {

@@ -1,6 +1,7 @@
 package io.carillon.admin.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonParser;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawClient;
@@ -181,6 +183,49 @@ final class ManagedStreamTest {
         run(0, "Deleted", "stream delete s --force");
         run(0, "Created", CREATE);
         run(2, "recreated", "stream read s --page-token " + token);
+    }
+
+    @Test
+    void overtakenQueriesAndReadersAreReported() throws Exception {
+        start();
+        run(0, "Created", CREATE);
+        try (RawClient reader = RawClient.durable("r", MqttVersion.V5)) {
+            reader.connect(node.broker().address("tcp"));
+            reader.subscribe("$stream/s", QoS.AT_LEAST_ONCE);
+            reader.disconnect();
+            await().until(() -> !ok("GET clients?state=connected", "").body().contains("\"r\""));
+            for (int i = 0; i < 6; i++) {
+                ok("POST publish/dev/a", "x".repeat(400));
+            }
+            String forward = secondPage("");
+            String backward = secondPage("newestFirst&");
+            assertFalse(hasGap(backward));
+
+            ok("PATCH streams/s", "{\"maxBytes\":\"1KiB\"}");
+            await().until(() -> read("offset", "").size() == 2);
+            assertTrue(hasGap(forward));
+            assertTrue(hasGap(backward));
+            assertFalse(hasGap(secondPage("newestFirst&")));
+
+            reader.connect(node.broker().address("tcp"));
+            reader.connection().expect(Publish.class);
+            String explained = ok("GET explain?clientId=r&topic=dev/a", "").body();
+            assertTrue(explained.contains("stream-overtaken"), explained);
+        }
+    }
+
+    private String secondPage(String options) throws IOException {
+        String query = MESSAGES + "format=jsonl&" + options;
+        return query + "pageToken=" + nextToken(ok(query + "pageSize=1", ""));
+    }
+
+    /** Whether any of the remaining pages reports one. */
+    private boolean hasGap(String query) throws IOException {
+        HttpNode.Answer page = ok(query, "");
+        String token = nextToken(page);
+        return page.head().contains("carillon-gap")
+                || (!token.isEmpty()
+                        && hasGap(query.replaceFirst("pageToken=.*", "pageToken=" + token)));
     }
 
     @Test

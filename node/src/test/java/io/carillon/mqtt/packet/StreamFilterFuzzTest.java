@@ -25,7 +25,7 @@ class StreamFilterFuzzTest {
                         "@/a",
                         "s@@/#",
                         "s@-1h30m/a/+",
-                        "s@17/a@b",
+                        "s@0/a@b",
                         "s//",
                         "s/$share/g/a")
                 .map(text -> Arguments.of((Object) text.getBytes(UTF_8)));
@@ -63,7 +63,19 @@ class StreamFilterFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-", "-1", "1h", "-1y", "-1.5h", "first", "1798761600000000000"})
+    @ValueSource(
+            strings = {
+                "",
+                "-",
+                "-1",
+                "1h",
+                "-1y",
+                "-1.5h",
+                "first",
+                "1798761600",
+                "1798761600000",
+                "1798761600000000000"
+            })
     void invalidOffsets(String text) {
         assertThrows(InvalidTopic.class, () -> StreamOffset.parse(text, NOW));
     }

@@ -50,9 +50,9 @@ final class StreamReaderTest {
     void theOffsetChoosesTheStart() {
         bench.publish(5);
         bench.run(20_000);
-        long micros = bench.now() * 1_000;
+        String micros = micros(bench.now());
         bench.publish(5);
-        for (String offset : List.of("-10s", Long.toString(micros))) {
+        for (String offset : List.of("-10s", micros)) {
             reader.subscribe(ALL, offset);
             reader.expect(5, 10);
             reader.unsubscribe(ALL);
@@ -64,9 +64,14 @@ final class StreamReaderTest {
         reader.expect(10, 11);
     }
 
+    /** The simulated clock is in 1970, so only padding tells its microseconds from milliseconds. */
+    private static String micros(long millis) {
+        return "%016d".formatted(millis * 1_000);
+    }
+
     @Test
     void aFutureOffsetSkipsMessagesUntilThen() {
-        reader.subscribe(ALL, Long.toString((bench.now() + 2_000) * 1_000));
+        reader.subscribe(ALL, micros(bench.now() + 2_000));
         bench.publish(5);
         bench.run(2_000);
         bench.publish(5);

@@ -11,6 +11,7 @@ import io.carillon.stream.StreamUnavailable;
 import io.carillon.stream.partition.PartitionCodec;
 import io.carillon.stream.partition.PartitionCodec.Call;
 import io.carillon.stream.partition.PartitionResponse;
+import io.carillon.stream.partition.SharedPayloads;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ public final class StreamProtocol {
     private final ShardLeaders leaders;
     private final Shards shards;
 
+    private final SharedPayloads payloads = new SharedPayloads();
     private final Set<RemoteCall> inFlight = new LinkedHashSet<>();
 
     private record RemoteCall(int shard, CompletableFuture<PartitionResponse> response) {}
@@ -68,7 +70,11 @@ public final class StreamProtocol {
                                 PeerMessageType.STREAM,
                                 PartitionCodec.encode(call),
                                 TIMEOUT_MILLIS)
-                        .thenApply(bytes -> PartitionCodec.decodeResponse(call, bytes));
+                        .thenApply(
+                                bytes ->
+                                        payloads.share(
+                                                call.partition(),
+                                                PartitionCodec.decodeResponse(call, bytes)));
         RemoteCall remote = new RemoteCall(shard, response);
         inFlight.add(remote);
         return response.whenComplete((_, _) -> inFlight.remove(remote));
