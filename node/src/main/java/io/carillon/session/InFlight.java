@@ -1,6 +1,8 @@
 package io.carillon.session;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,14 @@ final class InFlight {
         PUBREC,
         PUBCOMP
     }
+
+    private static final Delivery FORGOTTEN =
+            new Delivery(
+                    Message.of(Topic.of("forgotten"), new byte[0]),
+                    QoS.AT_LEAST_ONCE,
+                    false,
+                    new int[0],
+                    null);
 
     private int packetId;
     private int bytes;
@@ -31,6 +41,13 @@ final class InFlight {
     /** The client has the message: what is left is the end of the exchange. */
     void release() {
         delivery = null;
+    }
+
+    /** Keeps only what a shared subscription or a work queue still needs. */
+    void forgetMessage() {
+        if (delivery != null && delivery.share() == null && delivery.job() == null) {
+            delivery = FORGOTTEN;
+        }
     }
 
     void free() {

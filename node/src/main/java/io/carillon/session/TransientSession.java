@@ -173,6 +173,14 @@ public final class TransientSession {
                 0);
     }
 
+    /** Frees a message that was written; this session never sends it again. */
+    public void forgetMessage(int packetId) {
+        InFlight sent = window.find(packetId);
+        if (sent != null) {
+            sent.forgetMessage();
+        }
+    }
+
     /** Ends the exchange of a message that can't be sent, as if it was done [MQTT-3.1.2-25]. */
     public void unsendable(int packetId, DropListener.Cause cause) {
         InFlight sent = window.find(packetId);

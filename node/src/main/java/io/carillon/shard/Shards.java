@@ -87,7 +87,11 @@ public final class Shards implements SessionOwner, RetainedSource {
                         .toList();
         this.metrics = metrics;
         this.streams =
-                new StreamClient(loops.getLast(), settings.features().streams(), this::serve);
+                new StreamClient(
+                        loops.getLast(),
+                        settings.features().streams(),
+                        this::serve,
+                        count * Math.min(settings.memoryBytesMax(), StreamClient.PAGES_BYTES_MAX));
         this.locator =
                 new RetainedLocator(
                         count,

@@ -18,6 +18,9 @@ public interface StreamStore {
     /** Cancelling the future ends a wait. An unavailable partition is reported in the page. */
     CompletableFuture<StreamPage> read(StreamRead read);
 
+    /** Where readers account for their pages. */
+    PageMemory pageMemory();
+
     /**
      * The position of the first messages that arrived at or after a time, or else the end.
      * Partitions that the filter cannot match get 0. Fails with {@link StreamUnavailable}.

@@ -25,6 +25,7 @@ import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.StreamStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,18 @@ class StreamStorageTest {
     @AfterEach
     void noTaskFailed() {
         stream.node.assertHealthy();
+    }
+
+    @Test
+    void anEmptiedPartitionForgetsAClockThatWasAhead() {
+        stream.node.wall.setAhead(Duration.ofDays(365));
+        stream.publish("dev/1", "early");
+        stream.node.wall.setAhead(Duration.ZERO);
+        stream.erase("#", false);
+        stream.publish("dev/1", "right");
+
+        assertEquals(
+                stream.node.clock.millis(), stream.entries(query("#")).getFirst().arrivalMillis());
     }
 
     @Test

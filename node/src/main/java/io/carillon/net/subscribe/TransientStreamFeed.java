@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 record TransientStreamFeed(
         ClientConnection connection, Broker broker, TransientSubscriber subscriber)
         implements ReaderSession {
+    private static final int QUEUED_BYTES_MAX = 4 << 10;
+
     @Override
     public String clientId() {
         return subscriber.clientId();
@@ -67,7 +69,19 @@ record TransientStreamFeed(
     public boolean hasRoom(int bytes) {
         return subscriber.hasRoom()
                 && subscriber.session().waiting() == 0
+                && (!subscriber.session().isWindowFull() || mayQueue(bytes))
                 && !connection.out().takesNoMore();
+    }
+
+    /** A message behind a full window lets the window grow, and takes turns with jobs. */
+    private boolean mayQueue(int bytes) {
+        return (bytes <= QUEUED_BYTES_MAX || subscriber.hasJobs())
+                && !connection.deliveryLoop().memory().queuesFull();
+    }
+
+    @Override
+    public boolean exceedsQueue(Message message, QoS qos) {
+        return qos.acknowledged() && message.bytes() > subscriber.session().limits().bytesMax();
     }
 
     @Override

@@ -279,6 +279,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 null);
     }
 
+    boolean hasJobs() {
+        return jobs != null;
+    }
+
     JobFeed jobs() {
         if (jobs == null) {
             jobs = new JobFeed();
@@ -410,6 +414,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         : DropListener.Cause.NOT_ALLOWED;
         if (drop == null) {
             connection.publishSent();
+            if (readers != null) {
+                session.forgetMessage(packet.packetId());
+            }
         } else {
             session.unsendable(packet.packetId(), drop);
         }

@@ -102,6 +102,11 @@ public final class StreamFeed implements ReaderSession {
     }
 
     @Override
+    public boolean exceedsQueue(Message message, QoS qos) {
+        return message.bytes() > session.outbox().limits().bytesMax();
+    }
+
+    @Override
     public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
         writer.add(message, qos, retain, subscription.identifier());
     }

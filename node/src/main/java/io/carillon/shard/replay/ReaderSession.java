@@ -24,6 +24,9 @@ public interface ReaderSession {
     /** Whether a message of this size would be accepted without dropping or overtaking another. */
     boolean hasRoom(int bytes);
 
+    /** Whether {@link #deliver} drops the message because even an empty queue is too small. */
+    boolean exceedsQueue(Message message, QoS qos);
+
     void deliver(Message message, QoS qos, boolean retain, Subscription subscription);
 
     /** Follows each {@link #deliver} at once, so that both can be committed together. */

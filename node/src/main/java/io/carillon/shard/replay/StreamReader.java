@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.StreamCursor;
 import io.carillon.shard.api.ReplayRights;
+import io.carillon.stream.PageMemory;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamPage;
@@ -33,6 +34,7 @@ final class StreamReader {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
     private static final String GAP_PROPERTY = "stream-gap";
     private static final int PAGE_MESSAGES = 256;
+    private static final int PAGE_MESSAGES_MIN = 16;
     private static final int PAGE_BYTES = 64 * 1024;
     private static final long WAIT_MILLIS = 20_000;
     private static final long LOG_INTERVAL_MILLIS = 60_000;
@@ -51,7 +53,14 @@ final class StreamReader {
     private String lastProblem = "";
     private long nextLogMillis;
 
+    /** Shrinks while memory is too short to keep what the session cannot take at once. */
+    private int pageMessages = PAGE_MESSAGES;
+
+    /** The size of a dropped page's next message; without room for it, a read would be wasted. */
+    private int neededBytes;
+
     // The current page.
+    private PageMemory.@Nullable Lease lease;
     private final ArrayDeque<StreamEntry> entries = new ArrayDeque<>(0);
     private long[] pageEnd = {};
     private Predicate<Topic> readable = _ -> false;
@@ -101,12 +110,29 @@ final class StreamReader {
     void refresh() {
         paused = false;
         droppedPage = !entries.isEmpty() || (droppedPage && request == null);
-        entries.clear();
+        if (request == null) {
+            dropPage();
+        }
+    }
+
+    private void dropPage() {
+        if (!entries.isEmpty()) {
+            neededBytes = entries.element().bytes();
+            entries.clear();
+        }
+        if (lease != null) {
+            lease.release();
+            lease = null;
+        }
+    }
+
+    private boolean mayKeepPage() {
+        return lease != null && lease.keep();
     }
 
     void close() {
         closed = true;
-        entries.clear();
+        dropPage();
         cancel();
     }
 
@@ -124,8 +150,17 @@ final class StreamReader {
         while (mayDeliver && !entries.isEmpty() && session.hasRoom(entries.element().bytes())) {
             deliver(entries.remove());
         }
+        int consumed = before - entries.size();
+        if (!entries.isEmpty() && !mayKeepPage()) {
+            pageMessages = Math.max(PAGE_MESSAGES_MIN, consumed);
+            droppedPage = true;
+            dropPage();
+        } else if (entries.isEmpty() && request == null) {
+            pageMessages = Math.min(PAGE_MESSAGES, pageMessages + consumed);
+            dropPage();
+        }
         requestNext(mayDeliver);
-        return entries.size() < before;
+        return consumed > 0;
     }
 
     private void requestNext(boolean mayDeliver) {
@@ -141,7 +176,7 @@ final class StreamReader {
             restartIn(stream);
         } else if (revoked) {
             await(session.rights().copy(), this::authorize);
-        } else if (mayDeliver && session.hasRoom(0)) {
+        } else if (mayDeliver && session.hasRoom(neededBytes)) {
             read(stream);
         }
     }
@@ -190,12 +225,28 @@ final class StreamReader {
                 StreamRead.of(stream.id(), topics(stream))
                         .at(cursor.offsets())
                         .between(cursor.sinceMillis(), Long.MAX_VALUE)
-                        .limit(PAGE_MESSAGES, PAGE_BYTES)
+                        .limit(pageMessages, PAGE_BYTES)
                         .waiting(WAIT_MILLIS);
-        // Permissions are checked after the wait, during which they may change.
-        await(
-                catalog.store().read(read),
-                page -> await(session.rights().copy(), rights -> receive(page, rights)));
+        PageMemory.Lease next = catalog.store().pageMemory().lease();
+        lease = next;
+        neededBytes = 0;
+        CompletableFuture<StreamPage> page = catalog.store().read(read);
+        request = page;
+        var _ =
+                page.thenAccept(next::charge)
+                        .whenComplete(
+                                (_, _) -> session.post(() -> completed(page, this::checkRights)));
+    }
+
+    /** Permissions are checked after the wait for a page, during which they may change. */
+    private void checkRights(StreamPage page) {
+        CompletableFuture<ReplayRights> current = session.rights().copy();
+        if (current.isDone() || mayKeepPage()) {
+            await(current, rights -> receive(page, rights));
+        } else {
+            dropPage();
+            await(current, this::authorize);
+        }
     }
 
     private void authorize(ReplayRights rights) {
@@ -238,17 +289,15 @@ final class StreamReader {
         if (!readable.test(message.topic())) {
             session.denied(message.topic(), qos);
         } else if (!(options.noLocal() && session.clientId().equals(entry.clientId()))) {
+            Message marked = withGap(message);
             try {
                 session.deliver(
-                        withGap(message),
-                        qos,
-                        entry.retain() && options.retainAsPublished(),
-                        subscription);
+                        marked, qos, entry.retain() && options.retainAsPublished(), subscription);
             } catch (RuntimeException e) {
-                entries.clear(); // the cursor still points at this entry
+                dropPage(); // the cursor still points at this entry
                 throw e;
             }
-            next = next.withGap(0);
+            next = next.withGap(session.exceedsQueue(marked, qos) ? cursor.gap() + 1 : 0);
         }
         move(next);
     }
@@ -277,8 +326,13 @@ final class StreamReader {
         if (future == request) {
             request = null;
             paused = future.isCompletedExceptionally();
-            if (!paused) {
-                then.accept(future.join());
+            try {
+                if (!paused) {
+                    then.accept(future.join());
+                }
+            } catch (RuntimeException e) {
+                dropPage();
+                throw e;
             }
             wake.run();
         }

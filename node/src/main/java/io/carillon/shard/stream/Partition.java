@@ -82,7 +82,7 @@ final class Partition {
                 new StreamEntry(
                         keys.partition(),
                         state.end,
-                        Math.max(state.newestMillis, shard.now()),
+                        arrivalMillis(),
                         publication.message(),
                         publication.qos(),
                         publication.retain(),
@@ -100,6 +100,11 @@ final class Partition {
             checkpoint();
         }
         return bytes;
+    }
+
+    /** Only stored messages need ordered times, so an empty partition forgets a wrong clock. */
+    private long arrivalMillis() {
+        return state.messages == 0 ? shard.now() : Math.max(state.newestMillis, shard.now());
     }
 
     private void count(StreamEntry entry) {

@@ -62,6 +62,9 @@ final class PartitionServer {
 
     private int ticks;
 
+    /** Messages in responses that wait for a commit. */
+    private long heldBytes;
+
     private record Call(
             PartitionId id,
             PartitionRequest request,
@@ -124,6 +127,11 @@ final class PartitionServer {
             failed.run();
             return;
         }
+        if (call.request() instanceof Read && heldBytes > shard.settings().memoryBytesMax()) {
+            journal.whenDurable(
+                    () -> shard.loop().offer(() -> run(call, compactTo, stepsLeft)), failed);
+            return;
+        }
         try {
             Partition partition = partition(call.id());
             StreamSpec spec = catalog.isComplete() ? catalog.find(call.id().stream()) : null;
@@ -137,6 +145,12 @@ final class PartitionServer {
             journal.flush();
             PartitionResponse response =
                     payloads.share(call.id(), respond(partition, spec, call.request()));
+            long bytes =
+                    response instanceof Slice slice
+                            ? slice.entries().stream().mapToLong(StreamEntry::bytes).sum()
+                            : 0;
+            heldBytes += bytes;
+            var _ = call.result().whenComplete((_, _) -> heldBytes -= bytes);
             journal.whenDurable(() -> call.result().complete(response), failed);
         } catch (RuntimeException e) {
             if (!(e instanceof ShardStopped) && errors.isDue()) {

@@ -9,6 +9,7 @@ import io.carillon.stream.partition.PartitionResponse.Slice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,7 +21,7 @@ final class PageMerge {
 
     private static final int REFILLS_MAX = 16;
 
-    private final PartitionCalls calls;
+    private final Slices slices;
     private final StreamRead read;
     private final long[] position;
     private final List<StreamEntry> entries = new ArrayList<>();
@@ -34,15 +35,19 @@ final class PageMerge {
     private int refills;
     private boolean unavailable;
 
-    private PageMerge(PartitionCalls calls, StreamRead read) {
-        this.calls = calls;
+    /** Reads from one partition; empty if it is unavailable. */
+    interface Slices {
+        CompletableFuture<Optional<Slice>> fetch(PartitionId partition, Read request);
+    }
+
+    private PageMerge(Slices slices, StreamRead read) {
+        this.slices = slices;
         this.read = read;
         this.position = read.position().clone();
     }
 
-    static CompletableFuture<StreamPage> read(
-            PartitionCalls calls, StreamRead read, int[] partitions) {
-        PageMerge merge = new PageMerge(calls, read);
+    static CompletableFuture<StreamPage> read(Slices slices, StreamRead read, int[] partitions) {
+        PageMerge merge = new PageMerge(slices, read);
         int divisor = Math.max(1, partitions.length / 2);
         return PartitionCalls.forEach(
                         read.stream(),
@@ -62,7 +67,7 @@ final class PageMerge {
                         Math.ceilDiv(read.messagesMax() - entries.size(), divisor),
                         (int) Math.ceilDiv(read.bytesMax() - bytes, divisor),
                         oversize);
-        return calls.once(partition, request, Slice.class)
+        return slices.fetch(partition, request)
                 .thenAccept(
                         slice -> {
                             if (slice.isPresent()) {

@@ -3,6 +3,7 @@ package io.carillon.stream.client;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.stream.PageMemory;
 import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
@@ -14,6 +15,7 @@ import io.carillon.stream.partition.PartitionRequest.Erase;
 import io.carillon.stream.partition.PartitionRequest.Seek;
 import io.carillon.stream.partition.PartitionResponse.Erased;
 import io.carillon.stream.partition.PartitionResponse.Offset;
+import io.carillon.stream.partition.PartitionResponse.Slice;
 import io.carillon.stream.partition.PartitionTransport;
 import java.util.HashMap;
 import java.util.List;
@@ -29,21 +31,29 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 public final class StreamClient implements StreamStore {
 
+    /** A cap, because a node of a large cluster hosts only some shards. */
+    public static final long PAGES_BYTES_MAX =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 16);
+
     private final Loop loop;
     private final StreamCatalog catalog;
     private final PartitionCalls calls;
+    private final PageScheduler pages;
     private final SizeRetention retention;
     private final Map<StreamId, StreamWatch> watches = new HashMap<>();
     private final Map<Integer, Supplier<List<PartitionStats>>> leaders = new ConcurrentHashMap<>();
     private volatile PartitionTransport transport;
 
-    public StreamClient(Loop loop, StreamCatalog catalog, PartitionTransport local) {
+    /** {@code shardsBytesMax} is the memory that all shards together may use for read-ahead. */
+    public StreamClient(
+            Loop loop, StreamCatalog catalog, PartitionTransport local, long shardsBytesMax) {
         this.loop = loop;
         this.catalog = catalog;
         this.transport = local;
         this.calls =
                 new PartitionCalls(
                         loop, (partition, request) -> transport.send(partition, request));
+        this.pages = new PageScheduler(calls, Math.min(PAGES_BYTES_MAX, shardsBytesMax));
         this.retention = new SizeRetention(calls, catalog);
     }
 
@@ -78,15 +88,25 @@ public final class StreamClient implements StreamStore {
     public CompletableFuture<StreamPage> read(StreamRead read) {
         if (read.waitMillis() <= 0 || read.newestFirst() || read.untilMillis() != Long.MAX_VALUE) {
             return onLoop(
-                    () -> PageMerge.read(calls, read, read.stream().partitionsOf(read.filter())));
+                    () ->
+                            PageMerge.read(
+                                    (partition, request) ->
+                                            calls.once(partition, request, Slice.class),
+                                    read,
+                                    read.stream().partitionsOf(read.filter())));
         }
         CompletableFuture<StreamPage> page = new CompletableFuture<>();
         loop.offer(() -> watches.computeIfAbsent(read.stream(), this::watch).read(read, page));
         return page;
     }
 
+    @Override
+    public PageMemory pageMemory() {
+        return pages.memory;
+    }
+
     private StreamWatch watch(StreamId stream) {
-        return new StreamWatch(calls, catalog, stream, () -> watches.remove(stream));
+        return new StreamWatch(calls, pages, catalog, stream, () -> watches.remove(stream));
     }
 
     @Override

@@ -33,6 +33,7 @@ final class StreamWatch {
     private static final int EMPTY_READS_MAX = 4;
 
     private final PartitionCalls calls;
+    private final PageScheduler pages;
     private final StreamCatalog catalog;
     private final StreamId stream;
     private final Runnable onClose;
@@ -48,8 +49,14 @@ final class StreamWatch {
     private boolean used;
     private boolean closed;
 
-    StreamWatch(PartitionCalls calls, StreamCatalog catalog, StreamId stream, Runnable onClose) {
+    StreamWatch(
+            PartitionCalls calls,
+            PageScheduler pages,
+            StreamCatalog catalog,
+            StreamId stream,
+            Runnable onClose) {
         this.calls = calls;
+        this.pages = pages;
         this.catalog = catalog;
         this.stream = stream;
         this.onClose = onClose;
@@ -65,6 +72,7 @@ final class StreamWatch {
                 () -> {
                     open--;
                     timer.cancel();
+                    pages.cancel(waiter);
                     waiter.unpark();
                 };
         var _ = result.whenComplete((_, _) -> calls.loop().offer(release));
@@ -149,8 +157,8 @@ final class StreamWatch {
         return parked.values().stream().flatMap(Set::stream).toList();
     }
 
-    /** One read, which is either running or parked. */
-    private final class Waiter {
+    /** One read, which is queued, running or parked. */
+    private final class Waiter implements PageScheduler.Job {
         final StreamRead read;
         private final CompletableFuture<StreamPage> result;
         private final int[] partitions;
@@ -174,23 +182,27 @@ final class StreamWatch {
             for (int partition : partitions) {
                 position[partition] = changesOf(partition).skip(read.filter(), position[partition]);
             }
-            int[] due = Arrays.stream(partitions).filter(this::mayHaveMatch).toArray();
-            if (due.length > 0) {
-                var _ =
-                        PageMerge.read(calls, read.at(position), due)
-                                .whenComplete(
-                                        (page, failure) -> {
-                                            if (page == null) {
-                                                result.completeExceptionally(failure);
-                                            } else {
-                                                received(page);
-                                            }
-                                        });
+            if (Arrays.stream(partitions).anyMatch(this::mayHaveMatch)) {
+                pages.submit(this);
             } else if (expired || catalog.isDeleted(stream)) {
                 result.complete(new StreamPage(List.of(), position, 0, true, false));
             } else {
                 parked.computeIfAbsent(prefix, _ -> new LinkedHashSet<>()).add(this);
             }
+        }
+
+        @Override
+        public CompletableFuture<?> build(PageMerge.Slices slices) {
+            int[] due = Arrays.stream(partitions).filter(this::mayHaveMatch).toArray();
+            return PageMerge.read(slices, read.at(position), due)
+                    .whenComplete(
+                            (page, failure) -> {
+                                if (page == null) {
+                                    result.completeExceptionally(failure);
+                                } else {
+                                    received(page);
+                                }
+                            });
         }
 
         private boolean mayHaveMatch(int partition) {

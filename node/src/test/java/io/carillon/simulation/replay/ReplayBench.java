@@ -41,6 +41,7 @@ final class ReplayBench implements Authorizer {
     QoS qos = QoS.EXACTLY_ONCE;
     String publisher = "device";
     boolean retain;
+    int payloadBytes = 100;
     MessageProperties properties = MessageProperties.NONE;
     long expiresAtMillis = Message.NEVER;
 
@@ -144,7 +145,7 @@ final class ReplayBench implements Authorizer {
         Message message =
                 new Message(
                         Topic.of(topic),
-                        ByteBuffer.allocate(100).putInt(published++).array(),
+                        ByteBuffer.allocate(payloadBytes).putInt(published++).array(),
                         properties,
                         expiresAtMillis);
         Publication publication = new Publication(message, qos, retain, publisher);

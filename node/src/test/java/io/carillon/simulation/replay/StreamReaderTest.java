@@ -5,13 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.loop.NetCount;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.simulation.Serving;
+import io.carillon.stream.PageMemory;
+import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamPage;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -26,8 +32,10 @@ final class StreamReaderTest {
 
     private final ReplayBench bench = new ReplayBench(false);
     private final SimReader reader;
+    private final boolean persistent;
 
     StreamReaderTest(boolean persistent) {
+        this.persistent = persistent;
         reader = bench.reader(persistent);
     }
 
@@ -170,6 +178,53 @@ final class StreamReaderTest {
                 node.shards.metrics().readersOvertaken.sum()
                                 + node.broker.deliveryLoops().count(NetCount.READERS_OVERTAKEN)
                         > 0);
+    }
+
+    @Test
+    void aMessageThatExceedsTheQueueCountsAsAGap() {
+        bench.payloadBytes = 1 << 20;
+        bench.publish("d/a");
+        bench.publish("d/a");
+        bench.payloadBytes = 100;
+        bench.publish("d/a");
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> !reader.received.isEmpty());
+        assertEquals(2, gaps(reader));
+        reader.expect(2, 3);
+    }
+
+    @Test
+    void withoutMemoryAStalledReaderKeepsNoPageAndOthersContinue() {
+        PageMemory memory = bench.nodes.node(0).shards.streams().pageMemory();
+        Message large = Message.of(Topic.of("d/a"), new byte[1 << 20]);
+        StreamEntry entry = new StreamEntry(0, 0, 0, large, QoS.AT_MOST_ONCE, false, null, null);
+        PageMemory.Lease others = memory.lease();
+        others.charge(new StreamPage(Collections.nCopies(256, entry), new long[0], 0, true, false));
+        assertTrue(others.keep());
+        long full = memory.bytes();
+        bench.publish(300);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> reader.received.size() == 10);
+        assertEquals(full, memory.bytes());
+        SimReader fast = bench.reader(persistent);
+        fast.subscribe(ALL, "earliest");
+        fast.expect(0, 300);
+        reader.acknowledges = true;
+        reader.expect(0, 300);
+        others.release();
+        assertEquals(0, memory.bytes());
+    }
+
+    @Test
+    void aDisconnectReleasesThePage() {
+        PageMemory memory = bench.nodes.node(0).shards.streams().pageMemory();
+        bench.publish(100);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> memory.bytes() > 0);
+        reader.disconnect();
+        assertEquals(0, memory.bytes());
     }
 
     @Test
