@@ -132,6 +132,7 @@ final class ArchitectureTest {
                             "io.carillon.topic..",
                             "io.carillon.mqtt.packet..",
                             "io.carillon.loop..",
+                            "io.carillon.bytes..",
                             "java..",
                             "org.jspecify..")
                     .allowEmptyShould(true);
