@@ -48,10 +48,12 @@ final class Rules {
     }
 
     static void promtool(String verb, List<Path> files) {
-        List<String> command = new ArrayList<>();
+        // With its small heap, promtool would collect garbage all the time.
+        List<String> command = new ArrayList<>(List.of("env", "GOGC=800"));
         command.add(InstalledProgram.find("promtool", "prometheus").toString());
         command.addAll(List.of(verb, "rules"));
         files.forEach(file -> command.add(file.toString()));
-        Commands.runIn(Project.RULES, 180, command);
+        // A day of samples takes minutes beside several clusters.
+        Commands.runIn(Project.RULES, 900, command);
     }
 }

@@ -63,7 +63,7 @@ final class Link extends AbstractChannel {
         this.connections = connections;
         this.client = client;
         this.owner = owner;
-        this.config = new Config(this);
+        this.config = new Config(this).setAllocator(socket.alloc());
     }
 
     /** Opens it. Its owner has to know it by then: it closes at once if the broker is full. */
