@@ -12,7 +12,10 @@ import { launch } from '../chromium.mjs';
 
 export const BIN = fileURLToPath(new URL('../../../../target/carillon/bin', import.meta.url));
 /** Options of Java with which nodes that live for a minute take least processor time. */
-const SHORT_LIFE = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
+const SHORT_LIFE = [
+  '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining',
+  '-XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=128m -XX:+DisableExplicitGC',
+].join(' ');
 const ROLES = ['read', 'operate', 'admin'];
 
 export const tokenOf = (role) => `token-of-${role}`;

@@ -22,9 +22,9 @@ public final class BrokerProcess extends ManagedProcess {
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
                     + " -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
                     + " -XX:+UseTransparentHugePages -Xmn16m -XX:-UsePerfData"
-                    // Else the growing code causes full collections, which take seconds on busy
-                    // cores.
+                    // No full collections, which take seconds on busy cores.
                     + " -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=128m"
+                    + " -XX:+DisableExplicitGC"
                     + " -Djava.library.path=../node/target/native";
 
     private static final Pattern READY = Pattern.compile("(carillon ready.*)\n");
