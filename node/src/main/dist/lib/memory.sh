@@ -33,6 +33,8 @@ memory_limit() {
 find_memory_options() {
     # What was freed goes back to the system.
     memory_opts=-XX:TrimNativeHeapInterval=15000
+    # The JVM does not start unless the AOT cache's objects fit into the initial heap, 8 MiB on a small machine.
+    memory_opts="$memory_opts -XX:MinHeapSize=24m"
     # That trim leaves out the free end of a thread's arena, of which glibc by itself keeps up to 64 MiB.
     export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_:-4194304}"
     # With the one set, glibc no longer raises the other, and would map each block of a write buffer anew.

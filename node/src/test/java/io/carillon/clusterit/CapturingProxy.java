@@ -3,6 +3,7 @@ package io.carillon.clusterit;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.carillon.testing.FreePorts;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.InflaterInputStream;
 
 /** A TCP proxy in front of a node's port. It records all traffic, and can block it. */
 final class CapturingProxy implements AutoCloseable {
@@ -35,7 +37,27 @@ final class CapturingProxy implements AutoCloseable {
     }
 
     boolean hasSeen(String text) {
-        return streams.stream().anyMatch(stream -> stream.toString(ISO_8859_1).contains(text));
+        return streams.stream().anyMatch(stream -> contains(stream.toByteArray(), text));
+    }
+
+    /** Route pages are compressed, so this also looks behind each zlib header. */
+    private static boolean contains(byte[] bytes, String text) {
+        for (int at = 0; at + 1 < bytes.length; at++) {
+            if (bytes[at] == 0x78 && bytes[at + 1] == 0x01 && inflate(bytes, at).contains(text)) {
+                return true;
+            }
+        }
+        return new String(bytes, ISO_8859_1).contains(text);
+    }
+
+    private static String inflate(byte[] bytes, int from) {
+        try (var in =
+                new InflaterInputStream(
+                        new ByteArrayInputStream(bytes, from, bytes.length - from))) {
+            return new String(in.readAllBytes(), ISO_8859_1);
+        } catch (IOException _) {
+            return ""; // other bytes that look like a header
+        }
     }
 
     /** While blocked, connections break as soon as they carry data. */
