@@ -9,5 +9,5 @@ persistence: {size: 200Gi}
 antiAffinity: hard
 config:
   # Leaves room for the clients of two failed nodes.
-  mqtt: {maxConnections: 1000000}
+  mqtt: {maxConnections: 650000}
   storage: {blockCache: 256MiB}

@@ -7,4 +7,4 @@ persistence: {size: 50Gi}
 antiAffinity: hard
 config:
   # Leaves room for the clients of a failed node.
-  mqtt: {maxConnections: 200000}
+  mqtt: {maxConnections: 160000}

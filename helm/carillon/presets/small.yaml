@@ -6,4 +6,4 @@ resources:
 persistence: {size: 5Gi}
 config:
   # Leaves room for the clients of a failed node.
-  mqtt: {maxConnections: 15000}
+  mqtt: {maxConnections: 10000}
