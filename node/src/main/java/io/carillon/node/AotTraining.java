@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 
 /**
  * The training run of {@code bin/carillon --make-aot}: one node, or a cluster of three in this
- * process, serves a small fleet on loopback. At exit, the JVM stores the loaded classes and the
- * method profiles in the AOT cache.
+ * process, serves a small fleet on loopback. At exit, the JVM stores the loaded classes in the AOT
+ * cache.
  */
 final class AotTraining implements AutoCloseable {
-    private static final int TRAFFIC_SECONDS = Integer.getInteger("carillon.aot.seconds", 15);
+    private static final int TRAFFIC_SECONDS = Integer.getInteger("carillon.aot.seconds", 5);
     private static final int TIMEOUT_MILLIS = 90_000;
 
     private final Path directory;

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the training fleet in a JVM of its own. Clients share the codec and buffer classes with the
- * broker, so in its JVM they would distort the profiles and enlarge the cache.
+ * Runs the training fleet in a JVM of its own. The classes of the clients would enlarge the cache
+ * of the broker.
  */
 public record FleetProcess(
         Path ca, int adminPort, List<Integer> tcpPorts, List<Integer> tlsPorts, Duration traffic) {
