@@ -26,6 +26,17 @@ Cached in the root context, because helpers ask for the same objects hundreds of
 {{- include "carillon.live" (list . "apps/v1" "StatefulSet" (include "carillon.fullname" .)) -}}
 {{- end }}
 
+{{/* The StatefulSet's pod spec as JSON. While it is recreated to grow the volumes, that of an orphaned pod. */}}
+{{- define "carillon.live.podSpec" -}}
+{{- $spec := include "carillon.live.statefulSet" . | fromJson | dig "spec" "template" "spec" dict -}}
+{{- range until (.Release.IsUpgrade | ternary (int .Values.replicaCount) 0) -}}
+{{- if not $spec -}}
+{{- $spec = include "carillon.live" (list $ "v1" "Pod" (printf "%s-%d" (include "carillon.fullname" $) .)) | fromJson | dig "spec" dict -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $spec -}}
+{{- end }}
+
 {{- define "carillon.live.configMap" -}}
 {{- include "carillon.live" (list . "v1" "ConfigMap" (include "carillon.fullname" .)) -}}
 {{- end }}

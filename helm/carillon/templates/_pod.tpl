@@ -63,7 +63,7 @@ every rendering looks like an install.
 {{- define "carillon.defaultCanary" -}}
 {{- $name := "CARILLON_CANARY_ENABLED" -}}
 {{- $on := and .Release.IsInstall (include "carillon.seesCluster" .) -}}
-{{- range include "carillon.live.statefulSet" . | fromJson | dig "spec" "template" "spec" "containers" list -}}
+{{- range include "carillon.live.podSpec" . | fromJson | dig "containers" list -}}
 {{- $on = or $on (has (dict "name" $name "value" "true") (.env | default list)) -}}
 {{- end -}}
 {{- if and $on (not (hasKey (.Values.config.canary | default dict) "enabled")) (not (toJson .Values.extraEnv | contains $name)) -}}

@@ -253,8 +253,15 @@ final class ChartUpgradeIT {
         kubernetes.runs(installed);
         assertTrue(enablesCanary(upgrade("{}")));
         assertFalse(enablesCanary(upgrade("config: {canary: {enabled: false}}")));
+        kubernetes.orphanPods();
+        assertEquals(
+                NodePod.of(installed).spec(),
+                NodePod.of(upgrade("persistence: {size: 50Gi}")).spec(),
+                "growing the volumes must not replace pods");
 
         runs("{}");
+        assertFalse(enablesCanary(upgrade("{}")));
+        kubernetes.orphanPods();
         assertFalse(enablesCanary(upgrade("{}")));
     }
 

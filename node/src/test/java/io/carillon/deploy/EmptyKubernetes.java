@@ -167,6 +167,11 @@ final class EmptyKubernetes implements AutoCloseable {
         }
     }
 
+    /** Deletes the StatefulSet, and keeps its pods. */
+    void orphanPods() {
+        answers.keySet().removeIf(path -> path.endsWith("/statefulsets/carillon"));
+    }
+
     /** Adds or replaces an object of the release, with its fields in YAML. */
     void has(String version, String kind, String name, String fields) {
         Map<Object, Object> object =

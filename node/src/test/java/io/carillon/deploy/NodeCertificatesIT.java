@@ -85,6 +85,19 @@ final class NodeCertificatesIT {
         assertTrue(notes.contains(WITHOUT), notes);
     }
 
+    @Test
+    void theNotesWarnWhilePlaintextIsAllowed() throws IOException {
+        kubernetes.hasRelease();
+        Path values =
+                Files.writeString(
+                        folder.resolve("v.yaml"),
+                        "nodeTls: {generate: always}\nconfig: {cluster: {tls: {allowPlaintext: true}}}");
+
+        String notes = kubernetes.upgrade(Chart.FOLDER).withValuesFile(values).call().getOutput();
+
+        assertTrue(notes.contains("set config.cluster.tls.allowPlaintext=false"), notes);
+    }
+
     private String upgrade() {
         return kubernetes.upgrade(Chart.FOLDER).call().getOutput();
     }
