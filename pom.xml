@@ -651,6 +651,8 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xmn512m</arg>
+            <!-- javac starts with 8 MiB, and would grow through full collections. -->
+            <arg>-J-Xms768m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -716,6 +718,8 @@
           <!-- Names outside ASCII are tried, also where no locale is set. -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <!-- With their small heaps, Helm and Prometheus would collect garbage all the time. -->
+            <GOGC>800</GOGC>
           </environmentVariables>
           <!-- Not as the disk has them: those that share nodes come one after the other. -->
           <runOrder>alphabetical</runOrder>
@@ -736,16 +740,19 @@
   </build>
 
   <profiles>
-    <!-- Adds clusters, real servers and the linters. What they need beside Java is installed by `.ci/run`. -->
+    <!-- Adds clusters and real servers. What they need beside Java is installed by `.ci/run`. -->
     <profile>
       <id>all</id>
       <properties>
         <tests.leftOut>soak</tests.leftOut>
         <tests.all>true</tests.all>
       </properties>
+    </profile>
+    <!-- Error Prone and NullAway, which take longer than the compiler itself. `.ci/lint` runs them. -->
+    <profile>
+      <id>lint</id>
       <build>
         <plugins>
-          <!-- Error Prone and NullAway take longer than the compiler itself. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

@@ -14,4 +14,18 @@
   <name>Carillon test kit</name>
   <!-- It depends on no other module, so that the tests of all modules can use it. -->
   <description>Processes, clusters, faults, ports and seeds for tests and benchmarks</description>
+
+  <!-- Only for LeakReports; the modules that use it have both. -->
+  <dependencies>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-buffer</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>

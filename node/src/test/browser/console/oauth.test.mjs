@@ -1,7 +1,7 @@
 // Three nodes behind a load balancer, with oidc-provider, MQTT.js and Chromium.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request as forward } from 'node:http';
 import { join } from 'node:path';
@@ -65,8 +65,10 @@ async function connect(id, resource, node = 0) {
 /** MQTT.js has no public call that starts a re-authentication. */
 async function renew(client, resource) {
   client._sendPacket({ cmd: 'auth', reasonCode: 0x19, properties: await credentials(resource) });
-  const { cmd, reasonCode } = await new Promise((resolve) => client.once('packetreceive', resolve));
-  assert.deepEqual([cmd, reasonCode], ['auth', 0]);
+  for await (const [{ cmd, reasonCode }] of on(client, 'packetreceive', { close: ['close'] })) {
+    if (cmd === 'auth' || cmd === 'disconnect') return assert.deepEqual([cmd, reasonCode], ['auth', 0]);
+  }
+  assert.fail('the connection closed during the renewal');
 }
 
 async function signOn(account) {
@@ -84,10 +86,10 @@ test('an opaque token is introspected', async () => {
 });
 
 test('a client stays connected through three token lifetimes and a key rotation', async () => {
-  const client = await connect('renewing', 'short');
   const idle = await connect('idle', 'short');
   const expired = once(idle, 'disconnect');
-  await client.subscribeAsync('data');
+  const client = await connect('renewing', 'short');
+  await client.subscribeAsync('data', { qos: 1 });
   for (let second = 0; second <= 3 * SHORT_SECONDS; second++) {
     if (second === SHORT_SECONDS) provider.rotate();
     await renew(client, 'short');

@@ -43,6 +43,7 @@ final class End implements MqttClient.User {
                         CLOCK,
                         this);
         channel = LeakCheck.watch(new EmbeddedChannel(client));
+        channel.freezeTime();
         client.connect(
                 new Connect(version, "c", true, 0, null, null, null, ConnectProperties.DEFAULT),
                 false);

@@ -2,6 +2,7 @@ package io.carillon.dashboards;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class Drill {
     private final List<Map<String, Object>> checks = new ArrayList<>();
     private Map<String, Double> lastScrape = Map.of();
     private boolean overload;
+    private int intervalMinutes = 1;
     private long epochSecond = Instant.now().getEpochSecond();
 
     /** What clients do in one minute. */
@@ -54,6 +56,13 @@ public final class Drill {
     /** Also records overload, which a busy test machine could cause in any drill. */
     public Drill withOverload() {
         overload = true;
+        return this;
+    }
+
+    /** Evaluates the rules less often than every minute: promtool needs seconds for each hour. */
+    public Drill evaluatedEvery(int minutes) {
+        assertTrue(checks.isEmpty(), "verify the earlier expectations first");
+        intervalMinutes = minutes;
         return this;
     }
 
@@ -105,12 +114,16 @@ public final class Drill {
 
     /** Exactly these alerts fired throughout the last minutes, one instance of each. */
     public Drill fired(int minutes, String... alerts) {
+        int evaluations =
+                Math.ceilDiv(timeline.size(), intervalMinutes)
+                        - Math.ceilDiv(timeline.size() - minutes, intervalMinutes);
+        assertTrue(evaluations > 0, "no rule was evaluated in that time");
         // Half a minute less, because only Prometheus 2 includes the start of a range.
         check(
                 "sum by (alertname) (count_over_time(ALERTS{alertstate='firing'}[%ds]))"
                         .formatted(minutes * 60 - 30),
                 Stream.of(alerts)
-                        .map(name -> sample("{alertname=\"Carillon" + name + "\"}", minutes))
+                        .map(name -> sample("{alertname=\"Carillon" + name + "\"}", evaluations))
                         .toList());
         for (String name : alerts) {
             String panel = String.join(") or (", Rules.panelQueries("Carillon" + name));
@@ -148,7 +161,7 @@ public final class Drill {
         return this;
     }
 
-    /** Fails unless every expectation holds. */
+    /** Fails unless every expectation since the last call holds. */
     public void verify(Path directory) throws IOException {
         String queries = Rules.alerts() + " " + checks;
         List<Map<String, String>> series =
@@ -160,19 +173,22 @@ public final class Drill {
                         .toList();
         Map<String, Object> test =
                 Map.of(
+                        "evaluation_interval",
+                        intervalMinutes + "m",
                         "rule_files",
-                                Project.files(Project.RULES).stream().map(Path::toString).toList(),
+                        Project.files(Project.RULES).stream().map(Path::toString).toList(),
                         "tests",
-                                List.of(
-                                        Map.of(
-                                                "interval",
-                                                "1m",
-                                                "input_series",
-                                                series,
-                                                "promql_expr_test",
-                                                checks)));
+                        List.of(
+                                Map.of(
+                                        "interval",
+                                        "1m",
+                                        "input_series",
+                                        series,
+                                        "promql_expr_test",
+                                        checks)));
         String json = new GsonBuilder().disableHtmlEscaping().create().toJson(test);
         Rules.promtool("test", List.of(Files.writeString(directory.resolve("drill.json"), json)));
+        checks.clear();
     }
 
     private String values(String key) {

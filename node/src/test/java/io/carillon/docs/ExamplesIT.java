@@ -87,7 +87,14 @@ final class ExamplesIT {
     @Test
     void javaClient() throws IOException {
         String java = System.getProperty("java.home") + "/bin/java";
-        assertReceives("Java", java, "-cp", System.getProperty("java.class.path"), "Example.java");
+        assertReceives(
+                "Java",
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "Example.java");
     }
 
     @Test

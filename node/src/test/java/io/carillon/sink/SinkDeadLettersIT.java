@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("programs")
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(WithOwnNodes.HEAVY_ORDER)
 final class SinkDeadLettersIT {
     private static final long SEED = Seeds.one(1);
     private static final int ROUNDS = Integer.getInteger("carillon.sinkRounds", 1);

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("programs")
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(WithOwnNodes.HEAVY_ORDER)
 final class SinkFaultsIT {
     private static final int ROUNDS = Integer.getInteger("carillon.sinkRounds", 2);
     private static final List<String> SINKS = List.of("table", "log", "web");

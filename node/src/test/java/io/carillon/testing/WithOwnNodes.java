@@ -23,6 +23,9 @@ public @interface WithOwnNodes {
     /** The lock of classes that nearly saturate two cores, and would starve each other. */
     String HEAVY = "heavy";
 
+    /** Their order: they run beside the light classes, and not alone at the end. */
+    int HEAVY_ORDER = 6;
+
     /** A lock that nobody else wants: where there is one, JUnit runs what is below in order. */
     final class LockOfClass implements ResourceLocksProvider {
         @Override

@@ -13,6 +13,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** A node with an empty disk meets a release that has no TLS on Hazelcast's port. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(WithOwnNodes.HEAVY_ORDER)
 @Tag("programs")
 final class EmptyNodeIT {
     @TempDir Path folder;

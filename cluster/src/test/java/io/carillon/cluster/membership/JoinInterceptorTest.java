@@ -84,7 +84,7 @@ class JoinInterceptorTest {
     void aStalledHandshakeIsClosedAndAFinishedOneIsNot() throws Exception {
         try (Line finished = new Line();
                 Line stalled = new Line()) {
-            PendingHandshakes pending = new PendingHandshakes(500);
+            PendingHandshakes pending = new PendingHandshakes(3_000);
             pending.begin(finished.accepted).run();
             pending.begin(stalled.accepted);
             assertEquals(-1, stalled.dialled.getInputStream().read());

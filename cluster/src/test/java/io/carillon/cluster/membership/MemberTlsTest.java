@@ -15,6 +15,9 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,9 @@ final class MemberTlsTest {
             new Greeting.Details(true, "5.7", Cards.card(1).peer());
     private static final Greeting.Details WITHOUT_TLS =
             new Greeting.Details(false, "5.7", Cards.card(1).peer());
+
+    /** Shared by all certificates, because generating an RSA key takes seconds. */
+    private static final KeyPair KEYS = rsaKeys();
 
     private final X509Bundle ca = authority();
     private final X509Bundle otherCa = authority();
@@ -204,6 +210,16 @@ final class MemberTlsTest {
         return task;
     }
 
+    private static KeyPair rsaKeys() {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2_048);
+            return generator.generateKeyPair();
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private static X509Bundle authority() throws Exception {
         return new CertificateBuilder()
                 .ecp256()
@@ -215,7 +231,11 @@ final class MemberTlsTest {
     private static PeerTls tls(X509Bundle issuer, boolean allowsPlaintext, X509Bundle... trusted)
             throws Exception {
         X509Bundle own =
-                new CertificateBuilder().rsa2048().subject("CN=node").buildIssuedBy(issuer);
+                new CertificateBuilder()
+                        .rsa2048()
+                        .keyPair(KEYS)
+                        .subject("CN=node")
+                        .buildIssuedBy(issuer);
         AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
         keys.updateIdentityCredentials(own.getCertificatePath(), own.getKeyPair().getPrivate());
         return new PeerTls(

@@ -52,7 +52,7 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
         Deadline end =
                 caller == null
                         ? Deadline.after(WAIT_SECONDS, TimeUnit.SECONDS)
-                        : caller.offset(-1, TimeUnit.SECONDS)
+                        : caller.offset(-responseMillis(caller), TimeUnit.MILLISECONDS)
                                 .minimum(Deadline.after(WAIT_SECONDS_MAX, TimeUnit.SECONDS));
         NodeFanOut.Said last =
                 nodes.askWhile(
@@ -66,6 +66,11 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
                     "%s %s is saved, but not yet in effect (%s); check carillonctl cluster status and the logs, then run update --wait"
                             .formatted(kind.noun(), name, String.join("; ", obstacles)));
         }
+    }
+
+    /** Reserved so that the caller of a busy node gets the cause, and not a timeout. */
+    private static long responseMillis(Deadline caller) {
+        return Math.clamp(caller.timeRemaining(TimeUnit.MILLISECONDS) / 4, 1_000, 3_000);
     }
 
     private static List<String> obstacles(

@@ -69,6 +69,8 @@ final class AlertDrillsIT extends AccessFixture {
             drill.until("identity_provider_keys_age_seconds", age -> age > 0)
                     .repeat(30, () -> assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token)))
                     .fired(24, "LoginsFailing", "IdentityProviderDown")
+                    .verify(folder);
+            drill.evaluatedEvery(10)
                     .hold(12 * 60)
                     .fired(20, "IdentityProviderDown", "SigningKeysExpiring");
             provider.down = false;
@@ -448,10 +450,11 @@ final class AlertDrillsIT extends AccessFixture {
         ctl.expect("^Backed up", "cluster", "backup", folder.resolve("first.zip").toString());
         start(); // the time survives a restart
         // The rule ignores times up to 0, so the backups are moved forward on the timeline.
-        drill.skip(Duration.ofMinutes(-1))
+        drill.evaluatedEvery(10)
+                .skip(Duration.ofMinutes(-1))
                 .hold(26 * 60)
                 .quiet(26 * 60)
-                .hold(45)
+                .hold(50)
                 .fired(10, "BackupStale");
         ctl.expect("^Backed up", "cluster", "backup", folder.resolve("second.zip").toString());
         drill.skip(Duration.ofHours(-26)).hold(2).quiet(2).verify(folder);

@@ -153,7 +153,8 @@ final class ManagedWorkQueueTest {
         run(0, "Would create", CREATE + " --wait --dry-run");
         Carillonctl.Program impatient =
                 (environment, out, err, arguments) -> {
-                    arguments[List.of(arguments).indexOf(Carillonctl.LONG_TIMEOUT)] = "--timeout=4";
+                    arguments[List.of(arguments).indexOf(Carillonctl.LONG_TIMEOUT)] =
+                            "--timeout=12";
                     return ctl.program().run(environment, out, err, arguments);
                 };
         new Carillonctl(ctl.address(), directory, impatient)

@@ -75,6 +75,8 @@ final class QueueOverflowTest extends AccessFixture {
             ann.send(Subscribe.of(1, "a", SubscriptionOptions.of(AT_LEAST_ONCE)));
             ann.expect(Suback.class);
         }
+        // Until the shard has seen the disconnect, it would put messages in flight.
+        await().until(() -> ok("GET clients/c", "").getAsJsonObject("session").has("awaySince"));
     }
 
     private String client() throws IOException {

@@ -1,16 +1,30 @@
 package io.carillon.testing.cluster;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Holds something that is too large to be there twice: tests that want the same one after another
- * share it, and who wants another ends it. The last one ends with the run of tests. Any thread.
+ * share it, and who wants another ends it. The last one ends with the run of tests, or once no
+ * class has used it for a while: three idle nodes take a seventh of a core. Any thread.
  */
 public final class OneAtATime implements AutoCloseable {
+    private static final long IDLE_SECONDS = 60;
+
+    private final Executor afterIdleTime;
     private String kind = "";
     private @Nullable Large current;
+    private int acquired;
+    private int released;
+    private @Nullable Throwable idleFailure;
+
+    OneAtATime(Executor afterIdleTime) {
+        this.afterIdleTime = afterIdleTime;
+    }
 
     /** It ends without ado, and can show what its processes printed last. */
     public interface Large extends AutoCloseable {
@@ -22,21 +36,53 @@ public final class OneAtATime implements AutoCloseable {
 
     /** That of the whole run for tests of that kind, which run beside those of other kinds. */
     public static OneAtATime of(ExtensionContext context, Class<?> testsWith) {
-        return in(context.getRoot(), testsWith);
+        OneAtATime shared = in(context.getRoot(), testsWith);
+        // JUnit closes the lease when the class has finished.
+        classOf(context)
+                .getStore(ExtensionContext.Namespace.create(OneAtATime.class))
+                .computeIfAbsent(shared, OneAtATime::lease);
+        return shared;
     }
 
     /** That of the test's class: what is there ends with it. */
     static OneAtATime ofClass(ExtensionContext context) {
+        return in(classOf(context), OneAtATime.class);
+    }
+
+    private static ExtensionContext classOf(ExtensionContext context) {
         ExtensionContext level = context;
         while (level.getTestMethod().isPresent()) {
             level = level.getParent().orElseThrow();
         }
-        return in(level, OneAtATime.class);
+        return level;
     }
 
     private static OneAtATime in(ExtensionContext level, Class<?> key) {
+        Executor later =
+                CompletableFuture.delayedExecutor(
+                        IDLE_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread);
         return level.getStore(ExtensionContext.Namespace.create(OneAtATime.class))
-                .computeIfAbsent(key, _ -> new OneAtATime(), OneAtATime.class);
+                .computeIfAbsent(key, _ -> new OneAtATime(later), OneAtATime.class);
+    }
+
+    synchronized AutoCloseable lease() {
+        acquired++;
+        return this::release;
+    }
+
+    private synchronized void release() {
+        int count = ++released;
+        afterIdleTime.execute(() -> closeUnlessLeasedMoreThan(count));
+    }
+
+    private synchronized void closeUnlessLeasedMoreThan(int count) {
+        if (acquired == count) {
+            try {
+                close();
+            } catch (RuntimeException | AssertionError e) {
+                idleFailure = e; // such as a leak in a node's log
+            }
+        }
     }
 
     /** The current one if it is of that kind, else a new one. */
@@ -68,6 +114,11 @@ public final class OneAtATime implements AutoCloseable {
         current = null;
         if (there != null) {
             there.close();
+        }
+        Throwable failure = idleFailure;
+        idleFailure = null;
+        if (failure != null) {
+            throw new AssertionError("stopping the idle nodes failed", failure);
         }
     }
 }
