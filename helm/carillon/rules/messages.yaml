@@ -29,6 +29,10 @@ groups:
               or increase(carillon_mqttsn_dropped_total[1h]) > 0,
               "cause", "mqttsn", "", "")
             or label_replace(
+              (carillon_stream_readers_overtaken_total > 0 unless last_over_time(carillon_stream_readers_overtaken_total[6h] offset 1h))
+              or increase(carillon_stream_readers_overtaken_total[1h]) > 0,
+              "cause", "stream-overtaken", "", "")
+            or label_replace(
               (carillon_peer_oversized_total > 0 unless last_over_time(carillon_peer_oversized_total[6h] offset 1h))
               or increase(carillon_peer_oversized_total[1h]) > 0,
               "cause", "peer-oversized", "", ""))

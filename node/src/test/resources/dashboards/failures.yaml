@@ -33,6 +33,7 @@ rows:
           delayed: sum(increase(carillon_delayed_rejected_total{$on,cause="not-authorized"}[$__rate_interval]))
           mqttsn: sum(increase(carillon_mqttsn_dropped_total{$on}[$__rate_interval]))
           peer-oversized: sum(increase(carillon_peer_oversized_total{$on}[$__rate_interval]))
+          stream-overtaken: sum(increase(carillon_stream_readers_overtaken_total{$on}[$__rate_interval]))
       - timeseries: Bridge rejections
         help: Messages that a bridge could not forward.
         queries:

@@ -155,6 +155,8 @@ tests:
         values: 0x5 1x80
       - series: carillon_mqttsn_dropped_total{job="c", node="a"}
         values: 0x5 1x80
+      - series: carillon_stream_readers_overtaken_total{job="c", node="a"}
+        values: 0x5 1x80
       - series: carillon_peer_oversized_total{job="c", node="a", peer="b"}
         values: 0x5 1x80
       - series: carillon_sink_lost_total{job="c", node="a", sink="s"}
@@ -170,6 +172,7 @@ tests:
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="no-group-member", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="delayed", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="mqttsn", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="stream-overtaken", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="a", cause="peer-oversized", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="s", severity="warning"}', value: 1}
       - eval_time: 70m

@@ -223,6 +223,9 @@ final class Check {
                             ? new StreamWorkload(context, load, accessAdmin)
                             : null;
             if (stream != null) {
+                if (!options.noRevocations) {
+                    stream.grantHistory();
+                }
                 stream.start(GATHER_MILLIS_MAX);
             }
             if (!load.connectAll(GATHER_MILLIS_MAX)) {

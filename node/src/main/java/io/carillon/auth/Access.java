@@ -220,9 +220,7 @@ public final class Access {
 
     /** Whether the client may read that history. Each message also needs {@link #mayReceive}. */
     public AccessDecision whyReplay(Identity identity, StreamFilter filter, QoS qos) {
-        return allowsAll(identity)
-                ? AccessDecision.UNRESTRICTED
-                : authorizer.whyReplay(identity, filter.canonical(), qos);
+        return authorizer.whyReplay(identity, filter.canonical(), qos);
     }
 
     public AccessDecision whyReceive(Identity identity, Topic topic) {

@@ -81,6 +81,14 @@ public interface MetadataStore {
     }
 
     /**
+     * Completes once every node has applied the global writes that this node has acknowledged, or
+     * cannot acknowledge publications until it has. Takes five seconds if a node is down.
+     *
+     * @return the nodes that still lag
+     */
+    CompletableFuture<List<String>> fenceLaggingNodes();
+
+    /**
      * Commits any number of independent writes, batched by shard, in order for each key. After a
      * failure some of them may be committed.
      *

@@ -41,6 +41,15 @@ public final class MessageFields {
                 topic, in.getBytes(), properties, expiresAt == 0 ? Message.NEVER : expiresAt);
     }
 
+    /** Passes over a message; returns whether it has its own topic. */
+    public static boolean skip(FieldReader in) {
+        in.getNumber();
+        boolean named = in.skipBytes() > 0;
+        in.skipBytes();
+        in.skipBytes();
+        return named;
+    }
+
     /** The topic of these bytes. What is no UTF-8 in them becomes U+FFFD, and text again. */
     static Topic topic(byte[] utf8) {
         String name = new String(utf8, StandardCharsets.UTF_8);

@@ -28,6 +28,10 @@ public record StreamEntry(
         return message.topic().name();
     }
 
+    public StreamEntry withArrival(long millis) {
+        return new StreamEntry(partition, offset, millis, message, qos, retain, clientId, user);
+    }
+
     /** What it counts towards {@code maxBytes}. Stored totals depend on it. */
     public int bytes() {
         return OVERHEAD_BYTES

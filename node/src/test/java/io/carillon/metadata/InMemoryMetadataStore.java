@@ -147,6 +147,11 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<List<String>> fenceLaggingNodes() {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
+    @Override
     public CompletableFuture<Void> caughtUp() {
         return CompletableFuture.completedFuture(null);
     }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.budget.DiskBudget;
 import io.carillon.budget.Volume;
+import io.carillon.loop.GuardedClock;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
@@ -55,6 +56,43 @@ class StreamStorageTest {
 
         assertEquals(
                 stream.node.clock.millis(), stream.entries(query("#")).getFirst().arrivalMillis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3_600_000})
+    void timesFromAClockThatWasAheadReturnToThePresent(long ageMillisMax) {
+        stream.limit(ageMillisMax, 1 << 30, 0);
+        stream.publish("dev/0/data", "before");
+        setClock(Duration.ofDays(365));
+        burst(5_000, 1);
+        setClock(Duration.ZERO);
+        stream.node = stream.node.crash();
+        stream.publish("dev/0/data", "after");
+
+        long now = stream.node.clock.millis();
+        assertEquals(
+                List.of("after"),
+                payloads(stream.entries(query("#").between(now, Long.MAX_VALUE))));
+        assertEquals(ageMillisMax == 0 ? 5_002 : 5_001, stream.read("dev/0/data").size());
+        stream.limit(1_000, 1 << 30, 0);
+        setClock(Duration.ZERO);
+        assertEquals(0, stream.rows("il"));
+    }
+
+    @Test
+    void aClockThatIsBehindChangesNoStoredTime() {
+        stream.limit(3_600_000, 1 << 30, 0);
+        stream.publish("dev/1", "a");
+        List<StreamEntry> before = stream.entries(query("#"));
+        setClock(Duration.ofDays(-365));
+        setClock(Duration.ZERO);
+        assertEquals(before, stream.entries(query("#")));
+    }
+
+    /** Also waits until the node trusts the new time. */
+    private void setClock(Duration ahead) {
+        stream.node.wall.setAhead(ahead);
+        stream.node.advanceSeconds((int) GuardedClock.STEADY.toSeconds() + 30);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import static io.carillon.simulation.MetadataLoad.GLOBAL;
 import static io.carillon.simulation.MetadataLoad.SHARDED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.metadata.store.ReplicatedMetadata;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.Shards;
 import io.carillon.testing.Seeds;
 import java.util.List;
@@ -88,6 +90,36 @@ class MetadataSimulationTest {
         simulation.net().heal();
         simulation.await("it catches up", 30_000, load::hasConverged);
         assertEquals(store(0).local(GLOBAL).keySet(), store(2).local(GLOBAL).keySet());
+    }
+
+    @Test
+    void aFencedNodeAcknowledgesNothingBeforeItHasTheChange() {
+        simulation = Simulation.ofSize(1, 3);
+        assertEquals(List.of(), await(store(0).fenceLaggingNodes()));
+        int cut = simulation.nodes().get(2).leads(0) ? 1 : 2;
+        SimClient publisher = simulation.connect(simulation.nodes().get(cut), "p", false);
+        for (int other : List.of(0, 3 - cut)) {
+            simulation.net().cut(cut, other);
+            simulation.net().cut(other, cut);
+        }
+        await(store(0).commit(MetadataWrite.put(GLOBAL, "stream", VALUE)));
+        assertTrue(store(cut).isCurrent());
+
+        assertEquals(List.of("n" + cut), await(store(0).fenceLaggingNodes()));
+        assertFalse(store(cut).isCurrent());
+        publisher.publish("a", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        simulation.net().heal();
+        simulation.await(
+                "it catches up",
+                30_000,
+                () -> {
+                    boolean applied = store(cut).local(GLOBAL).containsKey("stream");
+                    assertTrue(
+                            applied
+                                    || simulation.ledger().sent.stream()
+                                            .noneMatch(Ledger.Sent::isAccepted));
+                    return applied;
+                });
     }
 
     @Test

@@ -2,7 +2,10 @@ package io.carillon.check.stream;
 
 import static io.carillon.check.access.RetryingAdmin.connectors;
 
+import io.carillon.api.v1.AclRule;
+import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.DeleteConnectorRequest;
+import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.PutConnectorRequest;
 import io.carillon.check.access.AccessAdmin;
 import io.carillon.check.access.RetryingAdmin;
@@ -37,6 +40,21 @@ public final class StreamWorkload {
         this.admin = new RetryingAdmin(context, admin, "the stream", "--no-stream");
         this.persistent = new StreamReader(context, true);
         readers.add(persistent);
+    }
+
+    /** The readers need a grant if the run stores any ACL rule. */
+    public void grantHistory() throws InterruptedException {
+        PutAclRequest grant =
+                PutAclRequest.newBuilder()
+                        .addRules(
+                                AclRule.newBuilder()
+                                        .setAllow("subscribe")
+                                        .addTopics("$stream/" + NAME + "/#"))
+                        .build();
+        admin.retry(
+                channel ->
+                        RetryingAdmin.timed(AclServiceGrpc.newBlockingStub(channel)).putAcl(grant),
+                _ -> true);
     }
 
     /** Call before the first message. Retention removes nothing, so every message is owed. */

@@ -144,10 +144,24 @@ final class DefinitionEditor<C> {
         if (request.getWait() && !request.getDryRun()) {
             int queueCount = next.config() instanceof SinkConfig sink ? sink.parallel() : 1;
             rollout.requireInEffect(revision, queueCount, lagging);
+        } else if (isStream() && changed.contains("filter") && !lagging.isEmpty()) {
+            change.addAllPendingNodes(fence(name));
         } else if (commits) {
             change.addAllPendingNodes(rollout.await(lagging));
         }
         return change.setConnector(trees.describe(next).toBuilder().setRevision(revision)).build();
+    }
+
+    /** The publisher's node decides what a stream stores, so one that lags would leave a gap. */
+    private List<String> fence(String name) throws Refused {
+        try {
+            return MetadataCalls.await(store.fenceLaggingNodes());
+        } catch (Refused e) {
+            throw new Refused(
+                    e.code(),
+                    "stream %s is saved, but not yet in effect (%s); check carillonctl cluster status, then run update --wait"
+                            .formatted(name, e.getMessage()));
+        }
     }
 
     /**

@@ -37,6 +37,9 @@ final class MessageWarnings {
                                                 .as("delayed, not-authorized"))
                                 .plus(metric("carillon_mqttsn_dropped_total").as("MQTT-SN"))
                                 .plus(
+                                        metric("carillon_stream_readers_overtaken_total")
+                                                .as("gaps of stream readers"))
+                                .plus(
                                         metric("carillon_peer_oversized_total")
                                                 .as("too large for a peer"))
                                 .increase(ofHours(1))

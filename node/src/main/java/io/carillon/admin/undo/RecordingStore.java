@@ -146,6 +146,11 @@ record RecordingStore(MetadataStore store) implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<List<String>> fenceLaggingNodes() {
+        return store.fenceLaggingNodes();
+    }
+
+    @Override
     public CompletableFuture<Void> caughtUp() {
         return store.caughtUp();
     }

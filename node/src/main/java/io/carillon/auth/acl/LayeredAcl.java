@@ -141,13 +141,12 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
 
     @Override
     public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        Subject subject = subject(identity);
-        List<Policy> sources = sources(identity, subject);
-        if (allowsByDefault() && sources.stream().allMatch(each -> each.count() == 0)) {
+        if (allowsByDefault() && !stored.hasRules() && stored.ofUser(identity).isEmpty()) {
             return AccessDecision.UNRESTRICTED;
         }
+        Subject subject = subject(identity);
         Operation replay = new Operation.Replay(filter, qos);
-        Policy source = deciding(sources, subject, replay);
+        Policy source = deciding(sources(identity, subject), subject, replay);
         return source == null
                 ? new AccessDecision(
                         false, "reading history needs a rule that allows subscribing to " + filter)

@@ -9,6 +9,9 @@ public interface StoredRules {
     /** False only if no stored rule or setting affects the client. Cheap. */
     boolean mayAffect(Identity identity);
 
+    /** Whether any client may have a rule. Rules of single users count even after their removal. */
+    boolean hasRules();
+
     boolean deniesByDefault();
 
     RuleSet global();

@@ -31,6 +31,7 @@ public final class AccessPolicy implements StoredRules {
     private volatile Group everyone = Group.NONE;
     private volatile StoredSettings settings = StoredSettings.decode(null);
     private volatile boolean restricts;
+    private volatile boolean userRules;
     private volatile Function<Identity, Set<String>> groupsOf = Identity::groups;
 
     /** Makes a disabled group also lock out the members that an ACL file declares. */
@@ -52,6 +53,8 @@ public final class AccessPolicy implements StoredRules {
             everyone = compile("global ACL", value);
         } else if (key.equals(AccessTables.SETTINGS)) {
             settings = decodeSettings(value);
+        } else if (key.equals(AccessTables.HAS_USER_RULES)) {
+            userRules = value != null;
         } else {
             return;
         }
@@ -94,6 +97,7 @@ public final class AccessPolicy implements StoredRules {
         copy.everyone = everyone;
         copy.settings = settings;
         copy.restricts = restricts;
+        copy.userRules = userRules;
         copy.groupsOf = groupsOf;
         return copy;
     }
@@ -139,6 +143,13 @@ public final class AccessPolicy implements StoredRules {
     @Override
     public boolean mayAffect(Identity identity) {
         return restricts || !ofUser(identity).isEmpty();
+    }
+
+    @Override
+    public boolean hasRules() {
+        return userRules
+                || !everyone.rules().isEmpty()
+                || groups.values().stream().anyMatch(group -> !group.rules().isEmpty());
     }
 
     @Override

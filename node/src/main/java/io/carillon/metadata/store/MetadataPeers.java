@@ -2,6 +2,7 @@ package io.carillon.metadata.store;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,11 @@ public interface MetadataPeers {
                 @Override
                 public Set<NodeId> absent() {
                     return Set.of();
+                }
+
+                @Override
+                public CompletableFuture<Boolean> haveNoLease(List<NodeId> nodes) {
+                    return CompletableFuture.completedFuture(true);
                 }
 
                 @Override
@@ -50,6 +56,9 @@ public interface MetadataPeers {
 
     /** The nodes of the cluster that are not members now. */
     Set<NodeId> absent();
+
+    /** Completes with true if the leases of all these nodes have certainly expired. */
+    CompletableFuture<Boolean> haveNoLease(List<NodeId> nodes);
 
     /** How many nodes, including this one, are a majority. */
     int quorum();

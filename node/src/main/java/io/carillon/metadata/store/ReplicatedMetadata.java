@@ -376,6 +376,12 @@ public final class ReplicatedMetadata implements MetadataStore, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<List<String>> fenceLaggingNodes() {
+        return onShard(
+                MetadataLayout.GLOBAL_SHARD, WRITE_WAIT_MILLIS, (running, _) -> running.fence());
+    }
+
+    @Override
     public CompletableFuture<Void> caughtUp() {
         return caughtUp.copy();
     }

@@ -94,6 +94,17 @@ final class Replication {
                         });
     }
 
+    CompletableFuture<List<String>> fence() {
+        int shard = MetadataLayout.GLOBAL_SHARD;
+        return new Fence(
+                        new Announce(shard, follower(shard).known()),
+                        host,
+                        peers,
+                        client,
+                        host.now())
+                .await();
+    }
+
     CompletableFuture<MetadataMessage> serve(MetadataMessage request) {
         return switch (request) {
             case Read read -> CompletableFuture.completedFuture(client.readHere(read));

@@ -162,7 +162,12 @@ final class ClusterProtocols {
                         settings.replaceAfterMillis(),
                         host);
         metadata =
-                new MetadataProtocol(host, members(), leaderships.leaderTable(), scaling::counted);
+                new MetadataProtocol(
+                        host,
+                        members(),
+                        leasing.lease(),
+                        leaderships.leaderTable(),
+                        scaling::counted);
         readiness = gateByLease();
         drain = new Drain(settings, sender, readiness, scaling);
         health = new HealthProtocol(host, members(), readiness::isReady, settings.failureTimeout());

@@ -2,6 +2,7 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.lease.Lease;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Delivery;
@@ -19,6 +20,7 @@ import io.carillon.node.cluster.leaders.LeaderTable;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.shard.ShardMetadata;
 import io.carillon.shard.Shards;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,6 +35,7 @@ final class MetadataProtocol implements MetadataPeers {
     private final CoreHost host;
     private final ReplicatedMetadata metadata;
     private final Members members;
+    private final Lease lease;
     private final Supplier<Set<NodeId>> counted;
     private final Map<Integer, NodeId> leaders = new ConcurrentHashMap<>();
 
@@ -41,10 +44,15 @@ final class MetadataProtocol implements MetadataPeers {
 
     /** Registers the message handlers. On the cluster loop, before the bootstrap. */
     MetadataProtocol(
-            CoreHost host, Members members, LeaderTable table, Supplier<Set<NodeId>> counted) {
+            CoreHost host,
+            Members members,
+            Lease lease,
+            LeaderTable table,
+            Supplier<Set<NodeId>> counted) {
         this.host = host;
         this.metadata = host.metadata();
         this.members = members;
+        this.lease = lease;
         this.counted = counted;
         this.isBlank = StandaloneData.isBlank(host.store(), table.count());
         PeerMessageDispatcher dispatcher = host.ends().dispatcher();
@@ -129,6 +137,18 @@ final class MetadataProtocol implements MetadataPeers {
         Set<NodeId> absent = new TreeSet<>(counted.get());
         members.present().stream().map(Peer::node).forEach(absent::remove);
         return absent;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> haveNoLease(List<NodeId> nodes) {
+        return CompletableFuture.supplyAsync(
+                () ->
+                        nodes.stream()
+                                .allMatch(
+                                        node ->
+                                                lease.isExcluded(node)
+                                                        && lease.owedMillis(node) == 0),
+                host.loop());
     }
 
     @Override

@@ -33,6 +33,9 @@ final class Checkpoint {
 
     long trimmedMessages;
 
+    /** The arrival time of the message before {@link #trimmedTo}. */
+    long trimmedMillis;
+
     /** The messages below this offset are in their topics' counts. */
     long countedTo;
 
@@ -59,7 +62,8 @@ final class Checkpoint {
                         trimmedMessages,
                         countedTo,
                         compactedTo,
-                        perTopicMax)
+                        perTopicMax,
+                        trimmedMillis)
                 .forEach(out::putNumber);
         return out.toBytes();
     }
@@ -82,6 +86,7 @@ final class Checkpoint {
         state.countedTo = in.getNumber();
         state.compactedTo = in.getNumber();
         state.perTopicMax = in.getNumber();
+        state.trimmedMillis = in.atEnd() ? 0 : in.getNumber();
         return state;
     }
 }

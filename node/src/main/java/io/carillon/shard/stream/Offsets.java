@@ -17,6 +17,15 @@ final class Offsets {
         values[size++] = offset;
     }
 
+    /** For a list that was filled from the newest offset. */
+    void reverse() {
+        for (int low = 0, high = size - 1; low < high; low++, high--) {
+            long value = values[low];
+            values[low] = values[high];
+            values[high] = value;
+        }
+    }
+
     int size() {
         return size;
     }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** One partition at its leader: keeps log, index and totals in step. On the shard's loop. */
 final class Partition {
 
-    /** Reading one message decodes its whole chunk. */
+    /** Reading one message loads its whole chunk. */
     private static final int CHUNK_BYTES_MAX = 8 << 10;
 
     /** Bounds what a new leader replays. */
-    private static final long TAIL_BYTES_MAX = 2 << 20;
+    private static final long TAIL_BYTES_MAX = 4 << 20;
 
     final Checkpoint state;
     final StreamKeys keys;
@@ -96,7 +96,7 @@ final class Partition {
         chunk.add(entry);
         chunkBytes += bytes;
         count(entry);
-        if (state.appended == 1 || tailBytes > TAIL_BYTES_MAX || index.heapBytes() > heapBytesMax) {
+        if (state.appended == 1 || tailBytes > TAIL_BYTES_MAX || index.isFull(heapBytesMax)) {
             checkpoint();
         }
         return bytes;
@@ -116,7 +116,7 @@ final class Partition {
         state.end = entry.offset() + 1;
         state.newestMillis = entry.arrivalMillis();
         tailBytes += entry.bytes();
-        index.add(entry.topic(), entry.offset());
+        index.add(entry.message().topic(), entry.offset());
     }
 
     void checkpoint() {
@@ -193,6 +193,7 @@ final class Partition {
         if (trimmed) {
             state.head = next;
             state.trimmedTo = next;
+            state.trimmedMillis = removed.getLast().arrivalMillis();
             state.trimmedMessages += removed.size();
         }
         save(changes);
@@ -223,7 +224,7 @@ final class Partition {
         return removed;
     }
 
-    private void findHead() {
+    void findHead() {
         StreamEntry oldest = state.messages == 0 ? null : log.oldest(state.head);
         state.head = oldest == null ? state.end : oldest.offset();
         oldestMillis = oldest == null ? 0 : oldest.arrivalMillis();

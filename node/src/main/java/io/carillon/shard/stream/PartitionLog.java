@@ -11,6 +11,7 @@ import io.carillon.storage.StoreView;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.partition.EntryFields;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ record PartitionLog(StoreView store, StreamKeys keys) {
 
     static List<StreamEntry> decode(byte[] row, int partition) {
         return RowFormat.read(row, in -> EntryFields.get(in, partition));
+    }
+
+    static List<StreamEntry> decodeOnly(byte[] row, int partition, long offset) {
+        return RowFormat.read(row, in -> EntryFields.getOnly(in, partition, offset));
     }
 
     /** Visits a range until the visitor returns false; returns true if it never did. */
@@ -61,13 +66,22 @@ record PartitionLog(StoreView store, StreamKeys keys) {
 
     /** Visits each chunk that holds one of the sorted offsets, as {@link #scan} visits entries. */
     boolean chunksOf(Iterable<Long> offsets, Predicate<List<StreamEntry>> visitor) {
+        return chunksOf(offsets, _ -> false, visitor);
+    }
+
+    /** The same, but for an isolated offset only its own message is decoded and visited. */
+    boolean chunksOf(
+            Iterable<Long> offsets, LongPredicate isolated, Predicate<List<StreamEntry>> visitor) {
         try (Cursor cursor = open(0)) {
             List<StreamEntry> chunk = List.of();
             for (long offset : offsets) {
                 if (chunk.isEmpty()
                         || offset < chunk.getFirst().offset()
                         || offset > chunk.getLast().offset()) {
-                    chunk = chunkAt(cursor, offset);
+                    chunk =
+                            isolated.test(offset) && cursor.seek(keys.log(offset))
+                                    ? decodeOnly(cursor.value(), keys.partition(), offset)
+                                    : chunkAt(cursor, offset);
                     if (chunk.stream().noneMatch(entry -> entry.offset() == offset)) {
                         throw new StorageException(
                                 "a stream's index refers to a missing message: keep the data directory and report this",

@@ -149,6 +149,9 @@ final class RetentionScheduler {
         if (spec == null) {
             return false;
         }
+        if (new ArrivalRepair(shard, partitions.get(id)).step()) {
+            return true;
+        }
         Retention retention = new Retention(shard, partitions.get(id));
         boolean expiring = retention.expire(spec.ageMillisMax());
         if (retention.compact(spec.perTopicMax(), own.compactTo) || expiring) {

@@ -20,6 +20,9 @@ final class SliceReader {
 
     private static final int SAMPLE_BYTES = 4 << 10;
 
+    /** Matches this close together are cheaper to decode with their whole chunk. */
+    private static final int NEARBY = 16;
+
     private final Partition partition;
     private final Read read;
     private final long retainedSinceMillis;
@@ -87,8 +90,16 @@ final class SliceReader {
         if (offsets == null) {
             return partition.log.scan(from, to, backward, this::visit);
         }
-        return partition.log.chunksOf(offsets, chunk -> visitChunk(chunk, offsets))
+        return partition.log.chunksOf(
+                        offsets,
+                        offset -> isIsolated(offset, offsets),
+                        chunk -> visitChunk(chunk, offsets))
                 && offsets.size() < limit;
+    }
+
+    private static boolean isIsolated(long offset, NavigableSet<Long> offsets) {
+        Long next = offsets.higher(offset);
+        return next == null || Math.abs(next - offset) > NEARBY;
     }
 
     private boolean isDense() {
@@ -96,8 +107,11 @@ final class SliceReader {
     }
 
     private boolean visitChunk(List<StreamEntry> chunk, Set<Long> offsets) {
+        work.spendLookup();
         for (StreamEntry entry : read.newestFirst() ? chunk.reversed() : chunk) {
-            if (!offsets.contains(entry.offset())) {
+            if (entry.offset() < from
+                    || entry.offset() >= to
+                    || !offsets.contains(entry.offset())) {
                 work.spend(entry);
             } else if (!visit(entry)) {
                 return false;

@@ -2,6 +2,7 @@ package io.carillon.shard.stream;
 
 import static io.carillon.shard.store.StreamKeys.INDEX;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.shard.store.FeatureKeys;
@@ -11,7 +12,6 @@ import io.carillon.storage.Cursor;
 import io.carillon.storage.StoreView;
 import io.carillon.stream.partition.FilterPrefix;
 import io.carillon.topic.TopicSets;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,36 +29,30 @@ final class TopicIndex {
     /** Scanning the log is cheaper than merging more topics. */
     private static final int TOPICS_MAX = 512;
 
-    private static final int TOPIC_HEAP_BYTES = 128;
-
     private final StoreView store;
     private final StreamKeys keys;
-    private Map<String, Offsets> unwritten = new HashMap<>();
-    private long heapBytes;
+    private TailIndex unwritten = new TailIndex();
 
     TopicIndex(StoreView store, StreamKeys keys) {
         this.store = store;
         this.keys = keys;
     }
 
-    void add(String topic, long offset) {
-        Offsets offsets = unwritten.computeIfAbsent(topic, _ -> new Offsets());
-        heapBytes += offsets.size() == 0 ? TOPIC_HEAP_BYTES + topic.length() : 2 * Long.BYTES;
-        offsets.add(offset);
+    void add(Topic topic, long offset) {
+        unwritten.add(topic, offset);
     }
 
-    long heapBytes() {
-        return heapBytes;
+    boolean isFull(long heapBytesMax) {
+        return unwritten.isFull(heapBytesMax);
     }
 
+    /** The store inserts sorted rows faster. */
     void drainTo(List<RowChange> rows) {
-        unwritten.forEach(
-                (topic, offsets) ->
-                        rows.add(
-                                FeatureKeys.change(
-                                        keys.index(topic, offsets.last()), offsets.encode())));
-        unwritten = new HashMap<>();
-        heapBytes = 0;
+        for (String topic : unwritten.topics("").sorted().toList()) {
+            Offsets offsets = unwritten.get(topic);
+            rows.add(FeatureKeys.change(keys.index(topic, offsets.last()), offsets.encode()));
+        }
+        unwritten = new TailIndex();
     }
 
     /**
@@ -77,10 +71,7 @@ final class TopicIndex {
                 new Selection(
                         from, to, backward, limit, backward ? sorted.descendingSet() : sorted);
         for (String topic : topics) {
-            Offsets newest = unwritten.get(topic);
-            if (newest != null) {
-                selection.offer(newest);
-            }
+            selection.offer(unwritten.get(topic));
             try (Cursor cursor =
                     store.cursor(
                             Spaces.COUNTERS,
@@ -123,7 +114,7 @@ final class TopicIndex {
         if (prefix.length() > 1) {
             topics.add(prefix.substring(0, prefix.length() - 1)); // a/# also matches a
         }
-        unwritten.keySet().stream().filter(topic -> topic.startsWith(prefix)).forEach(topics::add);
+        unwritten.topics(prefix).forEach(topics::add);
         byte[] next = keys.key(INDEX, prefix);
         try (Cursor cursor = store.cursor(Spaces.COUNTERS, next, keys.end(INDEX, prefix))) {
             while (topics.size() <= TOPICS_MAX && cursor.seek(next)) {

@@ -5,6 +5,8 @@ import io.carillon.stream.StreamEntry;
 /** Bounds the messages that one task of a shard's loop reads. */
 final class WorkLimit {
 
+    private static final int LOOKUP_MESSAGES = 8;
+
     private int messages;
     private long bytes;
 
@@ -23,6 +25,11 @@ final class WorkLimit {
         messages--;
         bytes -= entry.bytes();
         return !isSpent();
+    }
+
+    /** Counts a random read of the store. */
+    void spendLookup() {
+        messages -= LOOKUP_MESSAGES;
     }
 
     boolean isSpent() {

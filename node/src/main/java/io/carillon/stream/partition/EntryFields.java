@@ -47,6 +47,49 @@ public final class EntryFields {
         return out;
     }
 
+    /** Decodes only the entry with that offset, if there is one. */
+    public static List<StreamEntry> getOnly(FieldReader in, int partition, long wanted) {
+        long offset = 0;
+        long millis = 0;
+        int publisherAt = 0;
+        int topicAt = 0;
+        for (int left = in.getCount(); left > 0; left--) {
+            int flags = in.getByte();
+            offset += in.getNumber();
+            millis += in.getNumber();
+            if ((flags & SAME_PUBLISHER) == 0) {
+                publisherAt = in.position();
+                skipOptionalText(in);
+                skipOptionalText(in);
+            }
+            int messageAt = in.position();
+            topicAt = MessageFields.skip(in) ? messageAt : topicAt;
+            if (offset == wanted) {
+                Message named = MessageFields.get(in.at(topicAt), null);
+                FieldReader publisher = in.at(publisherAt);
+                return List.of(
+                        new StreamEntry(
+                                partition,
+                                offset,
+                                millis,
+                                topicAt == messageAt
+                                        ? named
+                                        : MessageFields.get(in.at(messageAt), named.topic()),
+                                QoS.of(flags & QOS),
+                                (flags & RETAIN) != 0,
+                                publisher.getOptionalText(),
+                                publisher.getOptionalText()));
+            }
+        }
+        return List.of();
+    }
+
+    private static void skipOptionalText(FieldReader in) {
+        if (in.getFlag()) {
+            in.skipBytes();
+        }
+    }
+
     public static List<StreamEntry> get(FieldReader in, int partition) {
         int count = in.getCount();
         List<StreamEntry> entries = new ArrayList<>(count);

@@ -93,9 +93,13 @@ final class WarningRulesTest {
         assertEquals(List.of(), after(100, series));
     }
 
-    @Test
-    void oneLostMessageWarnsAtOnceAndForAnHour() {
-        String series = "queue_overflow_total=1 dropped_total:cause:queue-full=1";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "queue_overflow_total=1 dropped_total:cause:queue-full=1",
+                "stream_readers_overtaken_total=1"
+            })
+    void oneLostMessageWarnsAtOnceAndForAnHour(String series) {
         assertEquals(List.of("CarillonMessagesDropped"), after(1, series));
         assertEquals(List.of("CarillonMessagesDropped"), after(59, series));
         assertEquals(List.of(), after(4, series));

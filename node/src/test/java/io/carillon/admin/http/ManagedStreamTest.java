@@ -27,6 +27,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams through carillonctl and HTTP. */
 final class ManagedStreamTest {
@@ -183,6 +185,19 @@ final class ManagedStreamTest {
         run(0, "Deleted", "stream delete s --force");
         run(0, "Created", CREATE);
         run(2, "recreated", "stream read s --page-token " + token);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"user", "group"})
+    void aGrantToOthersClosesHistoryToClientsWithoutRules(String owner) throws Exception {
+        start();
+        run(0, "Created", CREATE);
+        ok("PUT " + owner + "s/ops", "{}");
+        String check = "acl check --user ann subscribe ";
+        run(0, "yes", check + "$stream/s/#");
+        run(0, "", "acl allow subscribe $stream/s/# --" + owner + " ops");
+        run(1, "reading history needs a rule", check + "$stream/s/#");
+        run(0, "yes", check + "dev/#");
     }
 
     @Test

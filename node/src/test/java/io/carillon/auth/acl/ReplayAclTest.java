@@ -39,6 +39,11 @@ final class ReplayAclTest {
         }
 
         @Override
+        public boolean hasRules() {
+            return !global.isEmpty();
+        }
+
+        @Override
         public boolean deniesByDefault() {
             return false;
         }

@@ -69,6 +69,28 @@ class StreamFormatsFuzzTest {
                 });
     }
 
+    @Test
+    void oneEntryIsDecodedWithTheFieldsThatItSharesWithEarlierOnes() {
+        List<StreamEntry> chunk = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            chunk.add(
+                    new StreamEntry(
+                            2,
+                            2L * i,
+                            9L * i,
+                            Message.of(Topic.of("t" + i / 3), new byte[i]),
+                            QoS.of(i % 3),
+                            i % 2 == 0,
+                            i < 2 ? null : "c" + i / 4,
+                            i < 7 ? null : "u"));
+        }
+        byte[] row = EntryFields.put(RowFormat.begin(0), chunk).toBytes();
+        for (StreamEntry entry : chunk) {
+            assertEquals(List.of(entry), PartitionLog.decodeOnly(row, 2, entry.offset()));
+            assertEquals(List.of(), PartitionLog.decodeOnly(row, 2, entry.offset() + 1));
+        }
+    }
+
     static Stream<Arguments> samples() {
         List<byte[]> all = new ArrayList<>();
         all.add(new Checkpoint(PARTITION).encode());
@@ -88,6 +110,7 @@ class StreamFormatsFuzzTest {
         decode(StorageException.class, () -> Offsets.decode(bytes));
         decode(StorageException.class, () -> TopicCount.decode(bytes));
         decode(StorageException.class, () -> PartitionLog.decode(bytes, 0));
+        decode(StorageException.class, () -> PartitionLog.decodeOnly(bytes, 0, ENTRY.offset()));
         decode(IllegalArgumentException.class, () -> PartitionCodec.decodeCall(bytes));
         for (PartitionRequest request : EXCHANGES.keySet()) {
             decode(

@@ -87,6 +87,24 @@ public final class FieldReader {
         return value;
     }
 
+    /** Passes over a field of bytes or text, and returns its length. */
+    public int skipBytes() {
+        int length = getCount();
+        position += length;
+        return length;
+    }
+
+    public int position() {
+        return position;
+    }
+
+    /** Another reader, from an earlier {@link #position}. */
+    public FieldReader at(int earlier) {
+        FieldReader reader = new FieldReader(bytes, damaged);
+        reader.position = earlier;
+        return reader;
+    }
+
     public byte[] getRest() {
         byte[] value = Arrays.copyOfRange(bytes, position, bytes.length);
         position = bytes.length;
