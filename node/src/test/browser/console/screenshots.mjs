@@ -39,7 +39,7 @@ try {
     }
     await pause(1000);
   }
-  await draw('overview', '', 'Healthy');
+  await draw('overview', '', 'Healthy', { viewport: { width: 1280, height: 900 } });
   await draw('explain', `explain?client=hall-display&topic=${topicOf(1)}&publisher=press-1`, 'stops here', {
     viewport: { width: 1280, height: 1000 },
   });

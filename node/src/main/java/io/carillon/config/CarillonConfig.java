@@ -315,9 +315,8 @@ public record CarillonConfig(
                                 + " configured; set listeners.websocket.bind to add it");
     }
 
-    /** What is allowed and probably not meant: one sentence each, for the log at start. */
-    public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+    /** Present if remote clients depend on stored users, which the configuration cannot see. */
+    public Optional<String> needForStoredUsers() {
         boolean known =
                 auth.knowsUsers()
                         || listeners.values().stream()
@@ -327,34 +326,31 @@ public record CarillonConfig(
                         || listeners.values().stream()
                                 .anyMatch(ListenerConfig::asksForCertificates);
         boolean reachable = listeners.values().stream().anyMatch(l -> !l.bind().isLoopback());
-        switch (auth.allowAnonymous()) {
-            case FALSE -> {
-                if (!known) {
-                    warnings.add(
-                            "auth.allowAnonymous is false and no authentication method is configured: no client can"
-                                    + " connect unless users were added with carillonctl user add. Alternatively set"
-                                    + " auth.passwords, auth.jwt, auth.http or, on an mqtts or wss listener,"
-                                    + " listeners.NAME.tls.clientAuth; or allow anonymous clients");
-                }
-            }
-            case LOOPBACK -> {
-                if (reachable && !known) {
-                    warnings.add(
-                            "auth.allowAnonymous is loopback and no authentication method is configured: only clients on"
-                                    + " this host can connect, unless users were added with carillonctl user add");
-                }
-            }
-            case TRUE -> {
-                if (listeners.values().stream()
+        String remedy =
+                " without a stored user (carillonctl user add NAME --generate) or another method of docs/authentication.md";
+        if (!known && auth.allowAnonymous() == AnonymousPolicy.FALSE) {
+            return Optional.of("auth.allowAnonymous is false: no client can connect" + remedy);
+        }
+        if (!known && reachable && auth.allowAnonymous() == AnonymousPolicy.LOOPBACK) {
+            return Optional.of(
+                    "auth.allowAnonymous is loopback: only clients on this host can connect"
+                            + remedy);
+        }
+        return Optional.empty();
+    }
+
+    /** What is allowed and probably not meant: one sentence each, for the log at start. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (auth.allowAnonymous() == AnonymousPolicy.TRUE
+                && listeners.values().stream()
                         .anyMatch(
                                 each ->
                                         each.access().allowAnonymous().isEmpty()
                                                 && isUnrestricted(each))) {
-                    warnings.add(
-                            "auth.allowAnonymous is true: any client that reaches a listener can publish and subscribe"
-                                    + " to everything");
-                }
-            }
+            warnings.add(
+                    "auth.allowAnonymous is true: any client that reaches a listener can publish and subscribe"
+                            + " to everything");
         }
         for (ListenerConfig listener : listeners.values()) {
             String keys = "listeners." + listener.name() + ".auth.";

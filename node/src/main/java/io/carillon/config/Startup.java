@@ -98,6 +98,7 @@ public sealed interface Startup {
 
     private static Startup check(CarillonConfig config, PrintStream out) {
         config.warnings().forEach(warning -> print("warning: " + warning + "\n", out));
+        config.needForStoredUsers().ifPresent(note -> print("note: " + note + "\n", out));
         config.notes().forEach(note -> print("note: " + note + "\n", out));
         return new Check(config);
     }

@@ -84,6 +84,7 @@ public final class Logging implements AutoCloseable {
         // The other had taken over already.
         context.getLogger("io.microraft.impl.task.TransferLeadershipTask").setLevel(Level.OFF);
         WARN_OF_NOTHING.forEach(logger -> context.getLogger(logger).setLevel(Level.ERROR));
+        GrpcLog.omitClosedStreams();
         root.addAppender(queue);
         context.getLogger("io.carillon").setLevel(level);
         return new Logging(

@@ -157,7 +157,12 @@ public final class Broker implements AutoCloseable {
         IoLoops ioLoops = core.ioLoops();
 
         // Connections, as listeners will make them.
-        SysPublisher sys = new SysPublisher(core.shards().features().provenance());
+        SysPublisher sys =
+                new SysPublisher(
+                        core.shards().features().provenance(),
+                        config.get(ClusterKeys.ENABLED)
+                                ? Optional.of(config.get(NodeKeys.NAME))
+                                : Optional.empty());
         Flapping flapping =
                 new Flapping(
                         core.bans(),

@@ -122,6 +122,9 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                                             || passwords.global().isInUse())));
             byListener.put(listener.name(), methods(listener.access()));
         }
+        if (!passwords.global().isInUse()) {
+            config.needForStoredUsers().ifPresent(warning -> LOG.warn("{}", warning));
+        }
         ListenerLogins authenticator =
                 new ListenerLogins(byListener, methods(ListenerAccess.INHERITED));
         rules = openRules();
@@ -146,8 +149,8 @@ final class ClientAccess implements Reloadable, AutoCloseable {
             }
             if (file.goesByUserName() && !config.namesUsers() && !passwords.global().isInUse()) {
                 LOG.warn(
-                        "{} has rules for users (user, group, %u) that never apply: only authenticated user names"
-                                + " count, and no authentication method is configured. Set auth.passwords.file or another method",
+                        "{} has rules for users (user, group, %u), which apply only to authenticated user names,"
+                                + " and no user exists yet; add one with carillonctl user add NAME --generate",
                         file.path());
             }
         }

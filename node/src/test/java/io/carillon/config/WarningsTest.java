@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +26,10 @@ final class WarningsTest {
         "true,     127.0.0.1:0, ''"
     })
     void ofAnonymousAccess(String policy, String bind, String words) throws ConfigException {
-        var warnings =
-                Configs.read("", "auth.allowAnonymous=" + policy, "listeners.tcp.bind=" + bind)
-                        .warnings();
+        var config =
+                Configs.read("", "auth.allowAnonymous=" + policy, "listeners.tcp.bind=" + bind);
+        var warnings = new ArrayList<>(config.warnings());
+        config.needForStoredUsers().ifPresent(warnings::add);
         assertEquals(words.isEmpty() ? 0 : 1, warnings.size());
         assertTrue(words.isEmpty() || warnings.getFirst().contains(words), warnings.toString());
     }

@@ -5,11 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.docs.Manual;
 import io.carillon.generated.GeneratedFile;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.node.telemetry.SysPublisher;
+import io.carillon.peers.publish.NoPublisher;
+import io.carillon.shard.api.Provenance;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The topics under $SYS. */
@@ -17,6 +28,30 @@ final class SysTopicsTest {
     private final Map<Metric, Long> values = new EnumMap<>(Metric.class);
     private final BrokerMetrics metrics = metrics();
     private final SysTopics sys = new SysTopics(metrics, "1.2.3", 1_000);
+
+    @Test
+    void aClusterNodeNamesItself() throws Exception {
+        assertEquals(
+                MessageProperties.NONE.plus("carillon-node", "n2"), published(Optional.of("n2")));
+        assertEquals(MessageProperties.NONE, published(Optional.empty()));
+    }
+
+    private MessageProperties published(Optional<String> node) throws Exception {
+        CompletableFuture<Publication> first = new CompletableFuture<>();
+        ShardRouter router =
+                new NoPublisher() {
+                    @Override
+                    public void publish(Publication publication, Receipt receipt) {
+                        first.complete(publication);
+                    }
+                };
+        try (var timer = Executors.newSingleThreadScheduledExecutor();
+                var _ =
+                        new SysPublisher(Provenance.OFF, node)
+                                .start(metrics, router, timer, 60_000)) {
+            return first.get(60, TimeUnit.SECONDS).message().properties();
+        }
+    }
 
     @Test
     void areThoseOfMosquitto() {

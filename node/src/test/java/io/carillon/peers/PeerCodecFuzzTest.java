@@ -1,9 +1,13 @@
 package io.carillon.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.JobReport;
 import io.carillon.testing.Cost;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,5 +37,12 @@ class PeerCodecFuzzTest {
             return;
         }
         assertEquals(message, PeerCodec.decode(PeerCodec.encode(message)));
+        if (message instanceof SessionMessage.Command(_, SessionCommand.Packets batch)) {
+            assertInstanceOf(SessionCommand.Packets.class, NotSentPackets.decode(batch).getFirst());
+            batch.packets().stream()
+                    .map(JobReport::decode)
+                    .filter(Objects::nonNull)
+                    .forEach(report -> assertEquals(report, JobReport.decode(report.encode())));
+        }
     }
 }

@@ -73,7 +73,7 @@ final class AuditPages {
                 : Math.min(request.getPageSize(), PAGE_MAX);
     }
 
-    private static AuditEvent parse(String token) throws Refused {
+    static AuditEvent parse(String token) throws Refused {
         if (token.isEmpty()) {
             return AuditEvent.newBuilder().setTime(Timestamps.MAX_VALUE).build();
         }

@@ -9,6 +9,7 @@ import io.carillon.config.schema.ServiceUrl;
 import io.carillon.loop.AnyThread;
 import java.net.URI;
 import java.text.ParseException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +63,13 @@ public final class Discovery {
                         });
     }
 
-    private Claims accept(String json) {
+    Claims accept(String json) {
         try {
-            Claims document = new Claims(JSONObjectUtils.parse(json));
+            Map<String, Object> fields = JSONObjectUtils.parse(json);
+            if (fields == null) {
+                throw invalid("is not a JSON object");
+            }
+            Claims document = new Claims(fields);
             String named = document.text("issuer");
             if (!issuer.equals(named)) {
                 throw invalid(

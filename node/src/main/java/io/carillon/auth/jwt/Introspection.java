@@ -2,6 +2,7 @@ package io.carillon.auth.jwt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.Claims;
@@ -150,7 +151,7 @@ final class Introspection implements AutoCloseable {
                             .POST(HttpRequest.BodyPublishers.ofString(form))
                             .build();
             String json = service.send(request).join();
-            Verdict verdict = interpret(JWTClaimsSet.parse(json));
+            Verdict verdict = interpret(json, issuer, clock);
             if (json.length() <= CACHED_CHARS_MAX) {
                 (verdict instanceof Verdict.Valid ? valid : invalid).keep(key, verdict);
             }
@@ -166,7 +167,13 @@ final class Introspection implements AutoCloseable {
         }
     }
 
-    private Verdict interpret(JWTClaimsSet response) throws AuthException {
+    static Verdict interpret(String json, Optional<String> issuer, InstantSource clock)
+            throws AuthException, ParseException {
+        Map<String, Object> object = JSONObjectUtils.parse(json);
+        if (object == null) {
+            throw new AuthException("the response is not a JSON object");
+        }
+        JWTClaimsSet response = JWTClaimsSet.parse(object);
         if (!(response.getClaim("active") instanceof Boolean active)) {
             throw new AuthException("the response has no boolean field \"active\"");
         }

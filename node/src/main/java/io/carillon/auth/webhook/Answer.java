@@ -10,6 +10,7 @@ import io.carillon.auth.Login;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.text.ParseException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,11 @@ record Answer(Result result, @Nullable String userName, Grant grant) {
      */
     static Answer parse(String json) throws AuthException {
         try {
-            Claims claims = new Claims(JSONObjectUtils.parse(json));
+            Map<String, Object> fields = JSONObjectUtils.parse(json);
+            if (fields == null) {
+                throw new AuthException("the response is not a JSON object");
+            }
+            Claims claims = new Claims(fields);
             return new Answer(
                     result(claims.text("result")),
                     claims.text("userName"),

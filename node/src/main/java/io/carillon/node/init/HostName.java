@@ -34,7 +34,9 @@ record HostName(String text, boolean isAddress) {
             InetAddress address = InetAddress.ofLiteral(text);
             String canonical = address.getHostAddress();
             // Java would read the typo 10.0.1 as 10.0.0.1.
-            if (address.isAnyLocalAddress() || !(text.contains(":") || text.equals(canonical))) {
+            if (address.isAnyLocalAddress()
+                    || address.isMulticastAddress()
+                    || !(text.contains(":") || text.equals(canonical))) {
                 throw invalid(text);
             }
             return new HostName(canonical, true);
@@ -47,7 +49,8 @@ record HostName(String text, boolean isAddress) {
         return new InitException(
                 "devices cannot connect to '"
                         + text
-                        + "'; give a DNS name or IP address without scheme or port, such as mqtt.example.org");
+                        + "'; give a DNS name or IP address without scheme or port, such as mqtt.example.org."
+                        + " A name has only ASCII letters, digits, hyphens and dots");
     }
 
     boolean isIpv6() {

@@ -16,6 +16,8 @@ record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
     /** The variable that the node reads, too. */
     private static final String PASSWORD = "CARILLON_LISTENERS_TLS_TLS_PRIVATEKEYPASSWORD";
 
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+
     static ServerCertificate generate(List<HostName> hosts, NewFiles files, boolean service) {
         GeneratedCertificates generated =
                 GeneratedCertificates.forHosts(hosts.stream().map(HostName::text).toList());
@@ -41,6 +43,7 @@ record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
         try {
             X509Certificate leaf = TlsIdentity.read(certificate, key, password).chain().getFirst();
             leaf.checkValidity();
+            requireServerCertificate(certificate, leaf);
             for (HostName host : hosts) {
                 if (!host.isCoveredBy(leaf)) {
                     throw new InitException(
@@ -57,6 +60,21 @@ record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
                     certificate + " is not valid now (" + e.getMessage() + "); renew it");
         }
         return new ServerCertificate(certificate, key, Optional.empty());
+    }
+
+    private static void requireServerCertificate(Path file, X509Certificate leaf)
+            throws CertificateException, InitException {
+        List<String> purposes = leaf.getExtendedKeyUsage();
+        if (purposes != null && !purposes.contains(SERVER_AUTH)) {
+            throw new InitException(
+                    file
+                            + " is not a server certificate; get one with the extended key usage serverAuth");
+        }
+        if (leaf.getSubjectAlternativeNames() == null) {
+            throw new InitException(
+                    file
+                            + " has no subject alternative names, which many clients require; get one that lists your hosts");
+        }
     }
 
     /** The systemd unit sets ProtectHome and PrivateTmp. */

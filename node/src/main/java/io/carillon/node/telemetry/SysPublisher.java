@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.SysTopics;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -17,6 +18,7 @@ import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardRouter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,9 +31,15 @@ import java.util.function.Consumer;
 @AnyThread
 public final class SysPublisher implements RetainedSource {
     private final Provenance provenance;
+    private final MessageProperties properties;
     private volatile List<RetainedRow> last = List.of();
 
-    public SysPublisher(Provenance provenance) {
+    /** The nodes of a cluster share the topics, so each names itself in a user property. */
+    public SysPublisher(Provenance provenance, Optional<String> clusterNode) {
+        this.properties =
+                clusterNode
+                        .map(name -> MessageProperties.NONE.plus("carillon-node", name))
+                        .orElse(MessageProperties.NONE);
         this.provenance = provenance;
     }
 
@@ -96,7 +104,8 @@ public final class SysPublisher implements RetainedSource {
 
     private RetainedRow row(String topic, String payload) {
         Message message = Message.of(Topic.of(topic), payload.getBytes(StandardCharsets.UTF_8));
-        return new RetainedRow(provenance.stamp(message, null, null), QoS.AT_MOST_ONCE);
+        return new RetainedRow(
+                provenance.stamp(message.with(properties), null, null), QoS.AT_MOST_ONCE);
     }
 
     private static long nowMillis() {

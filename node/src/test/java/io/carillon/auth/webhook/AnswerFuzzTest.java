@@ -19,6 +19,7 @@ class AnswerFuzzTest {
 
     static Stream<Arguments> answers() {
         return Stream.of(
+                        "null",
                         "{\"result\":\"allow\",\"userName\":\"anna\",\"groups\":[\"a\"],"
                                 + "\"publish\":[\"a/#\"],\"expiresAt\":1800000000}",
                         "{\"result\":\"deny\",\"expiresAt\":-1e300}",

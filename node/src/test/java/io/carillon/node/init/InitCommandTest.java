@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.carillon.api.cli.Main;
 import io.carillon.config.ConfigReader;
+import io.carillon.config.EffectiveConfig;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * In process; {@code src/test/packages/run} pastes the printed commands on an installed package.
@@ -75,6 +80,7 @@ final class InitCommandTest {
                         .read(Optional.of(directory.resolve("carillon.yaml")), freePorts);
         assertEquals(Set.of("tls"), config.config().listeners().keySet());
 
+        assertContains("no client can connect", startupWarnings(config));
         try (Broker broker = Broker.start(config)) {
             broker.serving().join();
             assertTrue(publish(broker, null, null, "devices/device-1/up").isError());
@@ -87,6 +93,31 @@ final class InitCommandTest {
             String backend = addUser(broker, "app --group backends");
             assertFalse(publish(broker, "app", backend, "devices/device-1/down").isError());
             assertEquals(ReasonCode.NOT_AUTHORIZED, publish(broker, "app", backend, "other"));
+        }
+        String withUsers = startupWarnings(config);
+        assertFalse(withUsers.contains("user add"), withUsers);
+    }
+
+    private static String startupWarnings(EffectiveConfig config) throws Exception {
+        Thread starter = Thread.currentThread();
+        StringBuilder lines = new StringBuilder();
+        AppenderBase<ILoggingEvent> appender =
+                new AppenderBase<>() {
+                    @Override
+                    protected void append(ILoggingEvent event) {
+                        if (starter.equals(Thread.currentThread())) {
+                            lines.append(event.getFormattedMessage()).append('\n');
+                        }
+                    }
+                };
+        appender.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("io.carillon.node");
+        logger.addAppender(appender);
+        try (Broker broker = Broker.start(config)) {
+            broker.serving().join();
+            return lines.toString();
+        } finally {
+            logger.detachAppender(appender);
         }
     }
 
@@ -135,6 +166,7 @@ final class InitCommandTest {
                 "0.0.0.0",
                 "::",
                 "10.0.1",
+                "224.0.0.1",
                 "mqtts://a",
                 "a:8883",
                 "*.a",
@@ -176,16 +208,26 @@ final class InitCommandTest {
                         .addSanDnsName("a")
                         .notBefore(Instant.EPOCH)
                         .notAfter(Instant.ofEpochSecond(60))
-                        .setIsCertificateAuthority(true)
-                        .buildSelfSigned();
+                        .setIsCertificateAuthority(true);
+        assertContains("renew it", refusalOf(expired));
+    }
 
+    @Test
+    void aCertificateThatDevicesWouldRejectIsRefused() throws Exception {
+        var builder = new CertificateBuilder().subject("CN=a").setIsCertificateAuthority(true);
+        assertContains("no subject alternative names", refusalOf(builder));
         assertContains(
-                "renew it",
-                init(
-                        1,
-                        "a",
-                        fileOption("certificate", expired.getCertificatePEM()),
-                        fileOption("key", expired.getPrivateKeyPEM())));
+                "not a server certificate",
+                refusalOf(builder.addSanDnsName("a").addExtendedKeyUsageClientAuth()));
+    }
+
+    private String refusalOf(CertificateBuilder builder) throws Exception {
+        var given = builder.buildSelfSigned();
+        return init(
+                1,
+                "a",
+                fileOption("certificate", given.getCertificatePEM()),
+                fileOption("key", given.getPrivateKeyPEM()));
     }
 
     private String init(int status, String... arguments) {
