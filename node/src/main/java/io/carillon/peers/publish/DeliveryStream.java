@@ -104,6 +104,7 @@ final class DeliveryStream {
     /**
      * Removes the deliveries that fail fast, without leaving a gap. Those that were never sent are
      * renumbered; one that was sent stays if an earlier one does, as the shard may know its number.
+     * Then all that were sent stay, or it would overtake their publishers' retries.
      */
     void dropFailingFast() {
         List<PendingDelivery> unsent = new ArrayList<>();
@@ -112,7 +113,11 @@ final class DeliveryStream {
             remove(newest);
             lastNumber--;
         }
-        while (oldest != null && oldest.failsFast()) {
+        boolean anyStays =
+                unanswered().stream()
+                        .dropWhile(PendingDelivery::failsFast)
+                        .anyMatch(PendingDelivery::failsFast);
+        while (!anyStays && oldest != null && oldest.failsFast()) {
             remove(oldest);
         }
         unsent.reversed().stream().filter(each -> !each.failsFast()).forEach(this::add);

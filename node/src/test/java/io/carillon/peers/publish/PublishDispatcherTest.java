@@ -359,9 +359,9 @@ final class PublishDispatcherTest {
     }
 
     @Test
-    void messagesThatCannotBeRetriedOutliveAnOutageWithoutGaps() {
+    void messagesThatCannotBeRetriedOutliveAnOutageWithoutGapsOrOvertaking() {
         lead(B);
-        publishFailingFast("dropped");
+        publishFailingFast("first");
         publish(QoS.AT_LEAST_ONCE, "will");
         publishFailingFast("in doubt");
         peers.take();
@@ -372,13 +372,26 @@ final class PublishDispatcherTest {
         lead(C);
         List<Publishing> again = peers.take();
         assertEquals(
-                List.of("2:will", "3:in doubt", "4:next will"),
+                List.of("1:first", "2:will", "3:in doubt", "4:next will"),
                 again.stream().map(PublishDispatcherTest::text).toList());
         again.forEach(each -> answer(each, ReasonCode.SUCCESS));
         assertEquals(
                 List.of(REJECTED, REJECTED, REJECTED, ReasonCode.SUCCESS, ReasonCode.SUCCESS),
                 outcomes);
         assertEquals(0, dispatcher.unansweredBytes());
+    }
+
+    @Test
+    void aRejectedMessageIsDroppedIfNoneCanOvertakeItsRetry() {
+        lead(B);
+        publishFailingFast("dropped");
+        publish(QoS.AT_LEAST_ONCE, "will");
+        peers.take();
+        lead(null);
+        publishFailingFast("unsent");
+        age(8_000);
+        lead(C);
+        assertEquals(List.of("2:will"), sent());
     }
 
     @Test
