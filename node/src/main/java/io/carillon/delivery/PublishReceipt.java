@@ -49,6 +49,16 @@ public final class PublishReceipt implements Receipt {
         return whole.failsFast();
     }
 
+    @Override
+    public void notSent() {
+        whole.notSent();
+    }
+
+    @Override
+    public boolean wouldOvertake() {
+        return whole.wouldOvertake();
+    }
+
     private synchronized void fail(PublishOutcome error) {
         outcome = outcome.worst(error);
     }

@@ -24,6 +24,9 @@ final class AckQueue {
 
         /** An outcome has been missing for longer than it may. On the event loop. */
         void overdue();
+
+        /** Whether a rejection closes the connection, so that the client resends. Any thread. */
+        boolean closesOnRejection();
     }
 
     private static final int INITIAL_CAPACITY = 4;
@@ -37,6 +40,7 @@ final class AckQueue {
     private @Nullable Future<?> check;
     private @Nullable PendingAck watched;
     private volatile boolean cleared;
+    private volatile @Nullable PendingAck unsent;
 
     // One acknowledgement at a time is timed, and only while isSlow is asked.
     private @Nullable PendingAck timed;
@@ -117,6 +121,19 @@ final class AckQueue {
             }
         }
         return false;
+    }
+
+    @AnyThread
+    void notSent(PendingAck ack) {
+        if (unsent == null && sink.closesOnRejection()) {
+            unsent = ack;
+        }
+    }
+
+    @AnyThread
+    boolean hasUnsentBesides(PendingAck ack) {
+        PendingAck first = unsent;
+        return first != null && !first.equals(ack);
     }
 
     /** An outcome has come. */

@@ -36,6 +36,16 @@ final class PendingAck implements Receipt {
         return true;
     }
 
+    @Override
+    public void notSent() {
+        queue.notSent(this);
+    }
+
+    @Override
+    public boolean wouldOvertake() {
+        return queue.hasUnsentBesides(this);
+    }
+
     int packetId() {
         return packetId;
     }

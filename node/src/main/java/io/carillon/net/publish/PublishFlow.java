@@ -323,7 +323,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     connection.address(),
                     cause);
         }
-        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
+        if (closesOnRejection() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
             connection.close(
                     OutcomeCodes.mqtt5(outcome, true),
                     "message "
@@ -358,6 +358,11 @@ public final class PublishFlow implements AckQueue.Sink {
                 ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
                 "a message was not stored within mqtt.publishTimeout"
                         + (fullDisk == null ? "" : ": " + fullDisk));
+    }
+
+    @Override
+    public boolean closesOnRejection() {
+        return !client.isV5();
     }
 
     private void send(Packet packet) {

@@ -108,7 +108,7 @@ final class DeliverySender {
     private static void enqueue(PendingDelivery delivery) {
         DeliveryStream stream = delivery.stream();
         if (delivery.publication().sequence() == null && stream.rejects(delivery.failsFast())) {
-            delivery.done(DeliveryStream.NO_QUORUM);
+            delivery.reject();
             return;
         }
         stream.add(delivery);
@@ -136,7 +136,7 @@ final class DeliverySender {
         for (PendingDelivery delivery : backlog) {
             delivery.releaseSubscribers();
             if (delivery.failsFast()) {
-                delivery.done(DeliveryStream.NO_QUORUM);
+                delivery.reject();
             }
         }
     }

@@ -158,6 +158,14 @@ final class PendingDelivery {
         }
     }
 
+    /** Its shard is unavailable. */
+    void reject() {
+        if (share != null) {
+            share.notSent();
+        }
+        done(DeliveryStream.NO_QUORUM);
+    }
+
     /** Only the first outcome counts: a rejected delivery may stay in its stream. */
     void done(PublishOutcome outcome) {
         if (share != null && !done) {

@@ -68,6 +68,16 @@ final class PendingRetained implements InFlightWork {
         public boolean failsFast() {
             return receipt.failsFast();
         }
+
+        @Override
+        public void notSent() {
+            receipt.notSent();
+        }
+
+        @Override
+        public boolean wouldOvertake() {
+            return receipt.wouldOvertake();
+        }
     }
 
     private synchronized Span open() {

@@ -238,8 +238,10 @@ public final class PublishDispatcher implements ShardDelivery {
             DeliveryStream stream,
             Purpose purpose,
             @Nullable Receipt whole) {
-        if (whole != null && publication.sequence() == null && isOverBudget()) {
-            whole.done(OVER_BUDGET);
+        if (whole != null
+                && publication.sequence() == null
+                && (isOverBudget() || whole.wouldOvertake())) {
+            reject(whole);
             return;
         }
         submit(publication, stream, purpose, whole);
@@ -267,8 +269,10 @@ public final class PublishDispatcher implements ShardDelivery {
             @Nullable Receipt whole) {
         if (whole != null
                 && publication.sequence() == null
-                && (isOverBudget() || isRejectedWhole(publication, match, streams, whole))) {
-            whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
+                && (isOverBudget()
+                        || whole.wouldOvertake()
+                        || isRejectedWhole(publication, match, streams, whole))) {
+            reject(whole);
             return;
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
@@ -309,6 +313,11 @@ public final class PublishDispatcher implements ShardDelivery {
         if (parts != null) {
             parts.seal();
         }
+    }
+
+    private void reject(Receipt whole) {
+        whole.notSent();
+        whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
     }
 
     private boolean isOverBudget() {

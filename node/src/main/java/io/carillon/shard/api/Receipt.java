@@ -29,6 +29,17 @@ public interface Receipt {
         return false;
     }
 
+    /** A part of the message will not be sent. The outcome may follow much later. */
+    default void notSent() {}
+
+    /**
+     * True if the publisher will resend an earlier message that was {@link #notSent}, which this
+     * one must not overtake.
+     */
+    default boolean wouldOvertake() {
+        return false;
+    }
+
     /** A receipt that {@link #failsFast}. */
     static Receipt failingFast(Consumer<PublishOutcome> whenDone) {
         return new Receipt() {

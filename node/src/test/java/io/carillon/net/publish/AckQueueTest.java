@@ -3,6 +3,7 @@ package io.carillon.net.publish;
 import static io.carillon.session.PublishOutcome.Denied.DENIED;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -15,6 +16,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AckQueueTest implements AckQueue.Sink {
     private final List<String> seen = new ArrayList<>();
@@ -24,6 +27,7 @@ final class AckQueueTest implements AckQueue.Sink {
                             0, new EmbeddedChannel().eventLoop(), 1, new LoopMemory(1, 1, 1)),
                     this,
                     60_000);
+    private boolean mqtt3;
 
     @Override
     public void acknowledge(int packetId, QoS qos, PublishOutcome result) {
@@ -34,6 +38,24 @@ final class AckQueueTest implements AckQueue.Sink {
     @Override
     public void overdue() {
         seen.add("overdue");
+    }
+
+    @Override
+    public boolean closesOnRejection() {
+        return mqtt3;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAClientThatResendsCanBeOvertaken(boolean resends) {
+        mqtt3 = resends;
+        PendingAck first = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE);
+        PendingAck second = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE);
+        assertFalse(second.wouldOvertake());
+        first.notSent();
+        acks.clear();
+        assertFalse(first.wouldOvertake());
+        assertEquals(resends, second.wouldOvertake());
     }
 
     @Test

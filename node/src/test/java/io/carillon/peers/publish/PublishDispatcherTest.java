@@ -395,6 +395,41 @@ final class PublishDispatcherTest {
     }
 
     @Test
+    void aReturningShardGetsNothingThatWouldOvertakeAResend() {
+        Receipt connection =
+                new Receipt() {
+                    private boolean closing;
+
+                    @Override
+                    public void done(PublishOutcome outcome) {
+                        record(outcome);
+                    }
+
+                    @Override
+                    public boolean failsFast() {
+                        return true;
+                    }
+
+                    @Override
+                    public void notSent() {
+                        closing = true;
+                    }
+
+                    @Override
+                    public boolean wouldOvertake() {
+                        return closing;
+                    }
+                };
+        age(8_000);
+        publish(QoS.AT_LEAST_ONCE, "first", true, connection);
+        lead(C);
+        publish(QoS.AT_LEAST_ONCE, "second", true, connection);
+        publishFailingFast("first again");
+        assertEquals(List.of(REJECTED, REJECTED), outcomes);
+        assertEquals(List.of("1:first again"), sent());
+    }
+
+    @Test
     void theBacklogOfAnUnavailableShardIsBoundedAndDelaysNoOtherClient() {
         publish(QoS.AT_LEAST_ONCE, "before");
         age(8_000);
