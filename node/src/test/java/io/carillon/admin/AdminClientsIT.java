@@ -82,7 +82,7 @@ final class AdminClientsIT {
 
         client.disconnect();
         await().until(() -> !get(id).hasConnection());
-        assertTrue(get(id).getSession().hasAwaySince());
+        await().until(() -> get(id).getSession().hasAwaySince());
         assertRefused(Status.Code.NOT_FOUND, () -> get(id + "-nobody"));
     }
 

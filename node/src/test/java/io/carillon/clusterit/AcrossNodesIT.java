@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,9 +35,15 @@ final class AcrossNodesIT {
 
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
-    @AutoClose private final NodeClients clients = new NodeClients();
+    @AutoClose private final NodeClients clients = NodeClients.toleratingStalls();
     private final String topic = Names.topic();
     private final String clientId = Names.clientId();
+
+    /** A handover may repeat QoS 1 messages, and delays connections. */
+    @BeforeEach
+    void awaitLeaders() {
+        THREE.cluster().awaitCalm();
+    }
 
     /** Whoever publishes where, each subscriber at each node gets it once and in order. */
     @ParameterizedTest
@@ -262,7 +269,7 @@ final class AcrossNodesIT {
             assertEquals(1, node.metric("carillon_cluster_majority"), node.name());
             assertEquals(1, node.metric("carillon_cluster_ready"), node.name());
             assertEquals(2, node.metric("carillon_peer_up"), node.name());
-            assertEquals(0, node.metric("carillon_forward_unanswered_bytes"), node.name());
+            await(node.name()).until(() -> node.metric("carillon_forward_unanswered_bytes") == 0);
             assertEquals(SHARDS, node.metric("carillon_shards_held"), node.name());
             assertTrue(node.metric("carillon_shard_term{shard=\"3\"}") >= 1, node.name());
             assertTrue(node.metric("carillon_shard_apply_lag_entries") >= 0, node.name());

@@ -2,14 +2,15 @@ package io.carillon.clusterit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.testing.ClientEvent;
 import io.carillon.testing.MachineClock;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.WithOwnNodes;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithOwnNodes
 final class ClocksApartIT {
     private static final Duration AHEAD = Duration.ofHours(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int SESSIONS = 12;
     private static final long EXPIRY_MILLIS = 60_000;
 
@@ -82,10 +83,14 @@ final class ClocksApartIT {
                     QoS.AT_LEAST_ONCE,
                     false);
             assertTrue(sender.poll(PATIENCE).isPresent(), "no PUBACK came from " + from.name());
-            List<Publish> got = receiver.drain(Duration.ofSeconds(1));
-            assertEquals(1, got.size(), "from " + from.name() + " to " + to.name());
-            assertEquals(expiresAt, got.getFirst().message().expiresAtMillis(), 10_000);
+            assertEquals(expiresAt, onlyMessage(receiver).expiresAtMillis(), 10_000);
         }
+    }
+
+    private static Message onlyMessage(RawClient client) throws IOException {
+        ClientEvent first = client.poll(PATIENCE).orElseThrow();
+        assertEquals(List.of(), client.drain(Duration.ofMillis(300)));
+        return assertInstanceOf(ClientEvent.Delivered.class, first).publish().message();
     }
 
     /** Sessions go to other nodes when theirs is stopped, and last as long there. */
@@ -107,7 +112,7 @@ final class ClocksApartIT {
         stopped.terminate();
         for (RawClient device : devices) {
             assertTrue(device.connect(other.mqtt()), "the session has ended");
-            assertEquals(1, device.drain(Duration.ofMillis(300)).size());
+            assertEquals("to/all", onlyMessage(device).topic().name());
             device.abort();
         }
     }

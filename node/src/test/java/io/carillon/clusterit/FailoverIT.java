@@ -57,6 +57,7 @@ final class FailoverIT {
     /** Every session whose client was connected to the dead node is served within the promise. */
     @Test
     void sessionsAreServedAgainWithinFiveSeconds() {
+        THREE.cluster().awaitCalm(); // an earlier test may just have restarted a node
         Sessions sessions = Sessions.connect(48, THREE.node(0), topic);
         THREE.node(0).process().kill9();
         Duration longest = sessions.comeBack(THREE.cluster().others(THREE.node(0)));

@@ -33,7 +33,12 @@ final class FullDiskIT {
 
     @Test
     void noShardWithACopyThereGrowsWhoeverLeadsIt() {
-        List<String> common = List.of("cluster.size=2", "cluster.shards=4", "cluster.replicas=2");
+        List<String> common =
+                List.of(
+                        "cluster.size=2",
+                        "cluster.shards=4",
+                        "cluster.replicas=2",
+                        Cluster.TOLERATE_STALLS);
         List<String> own = List.of("storage.diskFreeMin=1TiB");
         try (Cluster cluster =
                         new Cluster(folder.resolve("full"), List.of(Loopback.host()), common);

@@ -61,7 +61,7 @@ final class OperateIT {
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
     @TempDir Path home;
-    @AutoClose private final NodeClients clients = new NodeClients();
+    @AutoClose private final NodeClients clients = NodeClients.toleratingStalls();
     @AutoClose private AdminCalls calls;
 
     @BeforeEach
@@ -274,7 +274,7 @@ final class OperateIT {
         await("it is known").until(() -> describe(node).getState() == Node.State.RETIRING);
         other.expect("stays", "node", "retire", node.name(), "--undo");
         other.expect("(\\d+) of \\1 replicas in sync", "cluster", "sync");
-        assertEquals(Node.State.READY, describe(node).getState());
+        await("it is ready").until(() -> describe(node).getState() == Node.State.READY);
     }
 
     private Carillonctl carillonctl(ClusterNode node) {

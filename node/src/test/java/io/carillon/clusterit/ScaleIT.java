@@ -58,12 +58,12 @@ final class ScaleIT {
                 List<ClusterNode> first = cluster.nodes().subList(0, 3);
                 List<ClusterNode> added = cluster.nodes().subList(3, 5);
                 for (ClusterNode node : added) {
-                    await("a share for " + node)
-                            .atMost(ClusterNode.DEADLINE)
-                            .until(
-                                    () ->
-                                            cluster.outputs()
-                                                    .contains("replicas, adding [" + node.name()));
+                    String line = "replicas, adding [" + node.name();
+                    node.await(
+                            "it got a share",
+                            () ->
+                                    cluster.nodes().stream()
+                                            .anyMatch(each -> each.output().contains(line)));
                 }
                 traffic.awaitAcknowledgements(SOME);
 

@@ -73,7 +73,9 @@ final class StatefulSetIT {
                         first.clusterHealth()
                                 .contains(
                                         "shards without quorum: [0, 1, 2, 3, 4, 5]; start nodes [node-1, node-2]"));
-        assertEquals(Cluster.SHARDS, first.metric("carillon_cluster_shards_without_quorum"));
+        first.await(
+                "it counted them",
+                () -> first.metric("carillon_cluster_shards_without_quorum") == Cluster.SHARDS);
         cluster.start();
 
         wanted = 1;

@@ -63,7 +63,7 @@ final class UndoIT {
     @Test
     void everyDeviceLogsInWithItsOldSecretAndReceivesItsQueue() throws Exception {
         try (Cluster cluster = new Cluster(directory, Loopback.hosts(3), List.of())) {
-            cluster.start().awaitReady();
+            cluster.tolerateStalls().start();
             String file = Files.writeString(directory.resolve("policy.yaml"), POLICY).toString();
             ctl(cluster, 0).expect("4 changes", "apply", "-f", file);
             List<Secret> fleet = createFleet(cluster.node(0));

@@ -100,7 +100,7 @@ final class UsersIT {
         Files.writeString(file(third), "");
         assertCatchesUp(third, secret);
 
-        assertFalse(ctl.run("cluster", "status").contains("differs"));
+        await().until(() -> !ctl.run("cluster", "status").contains("differs"));
         Files.writeString(file(third), "");
         await().atMost(ClusterNode.DEADLINE)
                 .until(() -> ctl.run("cluster", "status").contains("auth.passwords.file differs"));

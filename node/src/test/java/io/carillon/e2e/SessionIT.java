@@ -14,8 +14,11 @@ import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.WithEachClient;
 import io.carillon.e2e.client.WithEachClientOfV5;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 /** Sessions that are resumed, thrown away, taken over and expire. */
 @OnOneAndThreeNodes
@@ -141,15 +144,24 @@ final class SessionIT {
      *
      * <p>[MQTT-3.12.4-1] [MQTT3-3.12.4-1]
      */
-    @WithEachClient
-    void isKeptAlive(ClientKind kind) {
-        ClientOptions options =
-                transientSession().withLimits(new ClientOptions.Limits(1, 0, 65_535));
-        TestClient client = clients.connect(kind, broker.tcp(), options);
-        client.subscribe(topic, 1);
-        BrokerClock.awaitSeconds(broker, 4);
-        connect(kind).publish(Message.of(topic, "still here", 1));
-        assertEquals(Message.of(topic, "still here", 1), client.receive());
+    @Test
+    void isKeptAlive() {
+        // All libraries wait together, which allows for a keep alive that outlasts a stall.
+        List<TestClient> idle = new ArrayList<>();
+        for (ClientKind kind : ClientKind.values()) {
+            ClientOptions options =
+                    ClientOptions.transientSession(Names.clientId())
+                            .withLimits(new ClientOptions.Limits(8, 0, 65_535));
+            TestClient client = clients.connect(kind, broker.tcp(), options);
+            client.subscribe(topic, 1);
+            idle.add(client);
+        }
+
+        BrokerClock.awaitSeconds(broker, 18);
+
+        Message message = Message.of(topic, "still here", 1);
+        connect(ClientKind.HIVEMQ_5).publish(message);
+        idle.forEach(client -> assertEquals(message, client.receive()));
     }
 
     private ClientOptions durable() {

@@ -60,6 +60,7 @@ final class ClusterBackupIT {
     }
 
     private void storeAndBackUp(Nodes nodes, String file) throws IOException {
+        nodes.cluster().tolerateStalls();
         nodes.launch();
         nodes.awaitCalm();
         for (Part part : Part.ALL) {

@@ -1,5 +1,6 @@
 package io.carillon.upgrade;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -147,11 +148,11 @@ final class FinalizeIT {
                                                 .setKind(Ban.Kind.CLIENT)
                                                 .setValue(ADDED)
                                                 .build()));
+        nodes.awaitCalm();
         new Bans().find(nodes);
         new Logins().find(nodes);
         SinkBacklogs.findPaused(nodes);
         if (release == Release.THIRD) {
-            nodes.awaitCalm();
             for (Part part :
                     List.of(
                             new ManagedSink(),
@@ -202,7 +203,8 @@ final class FinalizeIT {
                             level == 1
                                     ? "bans to the metadata store"
                                     : "the feature level is now 3");
-            assertEquals(3, nodes.node(node).metric("carillon_feature_level"));
+            ClusterNode each = nodes.node(node);
+            await().until(() -> each.metric("carillon_feature_level") == 3);
         }
     }
 

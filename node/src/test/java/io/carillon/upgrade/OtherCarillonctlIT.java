@@ -16,11 +16,10 @@ import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
 import io.carillon.testing.ReleasedBuild;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Host;
+import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.Loopback;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,13 +42,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @WithOwnNodes
 final class OtherCarillonctlIT {
-    private static final String TODAYS = "todays";
-    private static final String RELEASED = "released";
+    private static final String TODAYS = "node-1";
+    private static final String RELEASED = "node-2";
     private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":");
 
     @TempDir static Path folder;
     private static ReleasedBuild released;
     private static Carillonctl.Program releasedCtl;
+    private static Cluster cluster;
     private static BrokerProcess todaysNode;
     private static BrokerProcess releasedNode;
 
@@ -58,38 +59,28 @@ final class OtherCarillonctlIT {
     static void start() {
         released = ReleasedBuild.get();
         releasedCtl = released.carillonctl();
-        Host one = Loopback.host();
-        Host two = Loopback.host();
-        String seeds = one.member() + "," + two.member();
-        todaysNode = BrokerProcess.launch(folder.resolve(TODAYS), settings(TODAYS, one, seeds));
-        releasedNode =
-                BrokerProcess.launchOther(
-                        released.program("carillon"),
-                        folder.resolve(RELEASED),
-                        settings(RELEASED, two, seeds));
-        todaysNode.awaitReady();
-        releasedNode.awaitReady();
+        cluster = new Cluster(folder, Loopback.hosts(2), List.of("cluster.replicas=2"));
+        cluster.node(1).exchangeProgram(released.program("carillon"));
+        cluster.tolerateStalls().start();
+        todaysNode = cluster.node(0).process();
+        releasedNode = cluster.node(1).process();
+        // A node's first admin request loads classes, which can outlast the 5 s limit on busy
+        // cores.
+        Carillonctl ctl = new Carillonctl(address(releasedNode), folder);
+        await().untilAsserted(() -> ctl.expect(TODAYS + " +ready", "node", "list"));
     }
 
-    private static List<String> settings(String name, Host host, String seeds) {
-        return List.of(
-                "node.name=" + name,
-                "auth.allowAnonymous=true",
-                "cluster.enabled=true",
-                "cluster.name=" + folder.getFileName(),
-                "cluster.size=2",
-                "cluster.replicas=2",
-                "cluster.bind=" + host.member(),
-                "cluster.peerBind=" + host.address() + ":0",
-                "cluster.seeds=" + seeds);
+    /**
+     * Leaders move after the start and after a drain, and the released node does not wait for them.
+     */
+    @BeforeEach
+    void awaitLeaders() {
+        cluster.awaitCalm();
     }
 
     @AfterAll
     static void stop() {
-        try (BrokerProcess _ = todaysNode;
-                BrokerProcess _ = releasedNode) {
-            // Both end, whatever happens to the first.
-        }
+        cluster.close();
     }
 
     @Test
@@ -172,20 +163,8 @@ final class OtherCarillonctlIT {
         ctl.expect(id + " +connected +" + other, "client", "list", "at-*");
         ctl.expect("Protocol +MQTT 5.0", "client", "show", id);
         ctl.expect(topic + " +" + id, "subscription", "match", topic);
-        // A young cluster still evens out its leaders, and explain says so while one changes.
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(
-                        () -> {
-                            ctl.expect("arrives|reaches", "explain", "-c", id, "-t", topic);
-                            ctl.expect(
-                                    7,
-                                    "the only subscription of " + id,
-                                    "explain",
-                                    "-c",
-                                    id,
-                                    "-t",
-                                    topic + "/x");
-                        });
+        ctl.expect("arrives|reaches", "explain", "-c", id, "-t", topic);
+        ctl.expect(7, "the only subscription of " + id, "explain", "-c", id, "-t", topic + "/x");
 
         ctl.expect("Published\\.", "publish", topic, "warm");
         assertEquals(Message.of(topic, "warm", 1), client.receive());

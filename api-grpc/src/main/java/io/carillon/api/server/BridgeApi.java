@@ -7,6 +7,7 @@ import io.carillon.api.v1.BridgeServiceGrpc.BridgeServiceImplBase;
 import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListBridgesResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,12 +26,21 @@ final class BridgeApi extends BridgeServiceImplBase {
     }
 
     static ListBridgesResponse list(NodeFanOut nodes) throws Refused {
+        NodeFanOut.Said said =
+                nodes.askLeaders(ListBridgesRequest.getDefaultInstance(), BridgeApi::allHaveLeaders)
+                        .understood();
+        return ListBridgesResponse.newBuilder()
+                .addAllBridges(merge(said.answers().values()))
+                .build();
+    }
+
+    private static boolean allHaveLeaders(Collection<NodeAnswer> responses) {
+        return merge(responses).stream().noneMatch(bridge -> bridge.getNode().isEmpty());
+    }
+
+    private static Collection<Bridge> merge(Collection<NodeAnswer> responses) {
         Map<String, Bridge> all = new TreeMap<>();
-        for (NodeAnswer answer :
-                nodes.ask(ListBridgesRequest.getDefaultInstance())
-                        .understood()
-                        .answers()
-                        .values()) {
+        for (NodeAnswer answer : responses) {
             for (Bridge bridge : answer.getBridges().getBridgesList()) {
                 all.merge(
                         bridge.getName(),
@@ -38,6 +48,6 @@ final class BridgeApi extends BridgeServiceImplBase {
                         (one, other) -> other.getNode().isEmpty() ? one : other);
             }
         }
-        return ListBridgesResponse.newBuilder().addAllBridges(all.values()).build();
+        return all.values();
     }
 }

@@ -2,14 +2,11 @@ package io.carillon.api.server;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
-import io.carillon.api.between.Coverage;
 import io.carillon.api.between.DescribeClients;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Client;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** What all nodes have said of some clients. */
 record ClientLookup(NodeFanOut.Said said) {
@@ -56,14 +53,8 @@ record ClientLookup(NodeFanOut.Said said) {
 
     /** Whether the leader of each one's shard has answered. */
     boolean hasAllLeaders() {
-        Set<Integer> led = new HashSet<>();
-        int shards = 1;
-        for (NodeAnswer answer : said.answers().values()) {
-            Coverage coverage = answer.getClientParts().getCoverage();
-            led.addAll(coverage.getLedList());
-            shards = Math.max(shards, coverage.getShards());
-        }
-        return led.size() >= shards;
+        return NodeFanOut.coverAllShards(
+                said.answers().values(), each -> each.getClientParts().getCoverage());
     }
 
     private boolean lacksOnlyALeader() {

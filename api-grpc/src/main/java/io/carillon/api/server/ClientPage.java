@@ -58,11 +58,12 @@ final class ClientPage {
         ListClientsRequest conditions =
                 request.toBuilder().setPageSize(wanted).setPageToken(last).build();
         NodeFanOut.Said said =
-                nodes.ask(
+                nodes.askAllShards(
                                 NodeQuestion.newBuilder()
                                         .setFindClients(
                                                 FindClients.newBuilder().setConditions(conditions))
-                                        .build())
+                                        .build(),
+                                each -> each.getClientIds().getCoverage())
                         .understood();
         MergedPage<String> found = new MergedPage<>(Comparator.<String>naturalOrder());
         for (NodeAnswer answer : said.answers().values()) {

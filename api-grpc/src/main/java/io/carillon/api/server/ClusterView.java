@@ -9,12 +9,15 @@ import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.Node;
+import io.carillon.api.v1.Replica;
 import io.carillon.api.v1.Shard;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Puts together what all nodes say of themselves and of their shards. Blocks. */
 public final class ClusterView {
@@ -89,8 +92,12 @@ public final class ClusterView {
      * @param node only those of which it has a replica; all if empty
      */
     public List<Shard> shards(String node) {
+        return shards(node, shard -> !shard.getLeader().isEmpty());
+    }
+
+    private List<Shard> shards(String node, Predicate<Shard> settled) {
         ShardTable table = new ShardTable();
-        nodes.ask(SHARDS)
+        nodes.askLeaders(SHARDS, responses -> allReport(responses, settled))
                 .answers()
                 .forEach((name, answer) -> table.add(name, answer.getShardsDescription()));
         return table.shards().stream()
@@ -101,6 +108,17 @@ public final class ClusterView {
                                                 .anyMatch(each -> each.getNode().equals(node)))
                 .sorted(Comparator.comparingInt(Shard::getNumber))
                 .toList();
+    }
+
+    /** All shards, after a brief wait for the followers of new leaders. */
+    public List<Shard> settledShards() {
+        return shards("", shard -> shard.getReplicasList().stream().allMatch(Replica::getInSync));
+    }
+
+    private static boolean allReport(Collection<NodeAnswer> responses, Predicate<Shard> state) {
+        return responses.stream()
+                .flatMap(each -> each.getShardsDescription().getShardsList().stream())
+                .allMatch(state);
     }
 
     /** One shard. */

@@ -36,7 +36,10 @@ final class DelayedApi extends DelayedServiceGrpc.DelayedServiceImplBase {
     private ListDelayedResponse list(ListDelayedRequest request) throws Refused {
         int size = MergedPage.size(request.getPageSize());
         NodeFanOut.Said said =
-                nodes.ask(request.toBuilder().setPageSize(size).build()).understood();
+                nodes.askAllShards(
+                                request.toBuilder().setPageSize(size).build(),
+                                each -> each.getDelayed().getCoverage())
+                        .understood();
         MergedPage<DelayedMessage> all =
                 new MergedPage<>(Comparator.comparing(DelayedMessage::getId));
         for (NodeAnswer answer : said.answers().values()) {

@@ -111,13 +111,14 @@ final class MessageApi extends MessageServiceImplBase {
     static ListRetainedResponse list(NodeFanOut nodes, ListRetainedRequest request) throws Refused {
         int size = MergedPage.size(request.getPageSize());
         NodeFanOut.Said said =
-                nodes.ask(
+                nodes.askAllShards(
                                 NodeQuestion.newBuilder()
                                         .setListRetained(
                                                 request.toBuilder()
                                                         .setPageSize(size)
                                                         .setFilter(orAll(request.getFilter())))
-                                        .build())
+                                        .build(),
+                                each -> each.getRetained().getCoverage())
                         .understood();
         MergedPage<Message> all =
                 new MergedPage<>(Comparator.comparing(Message::getTopic, TopicOrder.INSTANCE));

@@ -5,20 +5,26 @@ import com.google.rpc.Code;
 import io.carillon.api.BrokerControl;
 import io.carillon.api.Envelopes;
 import io.carillon.api.Refused;
+import io.carillon.api.between.Coverage;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -27,6 +33,7 @@ public final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long LAST_ATTEMPT_MILLIS = 500;
     private static final Duration REPEAT_AFTER = Duration.ofMillis(50);
+    private static final long OUTAGE_SECONDS = 10;
 
     /**
      * The answers of all nodes, by their names.
@@ -50,13 +57,27 @@ public final class NodeFanOut {
 
         /** Whether each node has said that it is not the one to ask. */
         private boolean isDeclinedByAll() {
-            return answers.isEmpty()
-                    && refusals.values().stream()
-                            .allMatch(refusal -> refusal.code() == Code.FAILED_PRECONDITION);
+            return answers.isEmpty() && hasNoFailure();
+        }
+
+        /** A node that loses a shard while it reads declines, which is no failure. */
+        private boolean hasNoFailure() {
+            return refusals.values().stream()
+                    .allMatch(refusal -> refusal.code() == Code.FAILED_PRECONDITION);
+        }
+
+        /** Whether a leader handover can explain what is missing. */
+        private boolean suggestsHandover(Predicate<Collection<NodeAnswer>> complete) {
+            return refusals.isEmpty()
+                    ? answers.size() > 1 && !complete.test(answers.values())
+                    : !answers.isEmpty() && hasNoFailure();
         }
     }
 
     private final BrokerControl control;
+
+    /** Until when each kind of request skips the wait for leaders, because its last one failed. */
+    private final Map<NodeQuestion.QuestionCase, Deadline> outages = new ConcurrentHashMap<>();
 
     public NodeFanOut(BrokerControl control) {
         this.control = control;
@@ -158,6 +179,42 @@ public final class NodeFanOut {
     /** The same for the leader of a shard. Waits while the shard goes from one to the next. */
     public NodeAnswer askLeader(Message request, Refused nobodyLeads) throws Refused {
         return holdersAnswer(askWhile(request, Said::isDeclinedByAll), nobodyLeads);
+    }
+
+    /**
+     * Sends an idempotent request to all nodes, and repeats it briefly during a leader handover. It
+     * does not wait if a node is unreachable, nor again for each page of a listing.
+     *
+     * @param complete whether all the leaders that the caller needs have responded
+     */
+    public Said askLeaders(Message request, Predicate<Collection<NodeAnswer>> complete) {
+        NodeQuestion.QuestionCase kind = Envelopes.request(request).getQuestionCase();
+        Deadline outage = outages.get(kind);
+        if (outage != null && !outage.isExpired()) {
+            return ask(request);
+        }
+        Said last = askWhile(request, responses -> responses.suggestsHandover(complete));
+        if (last.suggestsHandover(complete) && !Context.current().isCancelled()) {
+            outages.put(kind, Deadline.after(OUTAGE_SECONDS, TimeUnit.SECONDS));
+        }
+        return last;
+    }
+
+    /** Like {@link #askLeaders}, for a request that needs every shard. */
+    public Said askAllShards(Message request, Function<NodeAnswer, Coverage> coverage) {
+        return askLeaders(request, responses -> coverAllShards(responses, coverage));
+    }
+
+    static boolean coverAllShards(
+            Collection<NodeAnswer> responses, Function<NodeAnswer, Coverage> coverage) {
+        Set<Integer> led = new HashSet<>();
+        int shards = 1;
+        for (NodeAnswer response : responses) {
+            Coverage part = coverage.apply(response);
+            led.addAll(part.getLedList());
+            shards = Math.max(shards, part.getShards());
+        }
+        return led.size() >= shards;
     }
 
     private static NodeAnswer holdersAnswer(Said said, Refused nowhere) throws Refused {

@@ -4,9 +4,12 @@ import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FollowMessage;
 import io.carillon.api.between.MessagePath;
+import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.between.SessionHere;
 import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.ExplainRequest;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +33,11 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
      */
     static NodePaths of(ExplainRequest request, NodeFanOut nodes) throws Refused {
         NodeFanOut.Said said =
-                nodes.ask(
+                nodes.askLeaders(
                         NodeQuestion.newBuilder()
                                 .setFollowMessage(FollowMessage.newBuilder().setMessage(request))
-                                .build());
+                                .build(),
+                        NodePaths::isSettled);
         for (Refused refusal : said.refusals().values()) {
             if (refusal.code() == Code.INVALID_ARGUMENT || said.answers().isEmpty()) {
                 throw refusal;
@@ -42,6 +46,20 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
         Map<String, MessagePath> answers = new TreeMap<>();
         said.answers().forEach((node, answer) -> answers.put(node, answer.getMessagePath()));
         return new NodePaths(answers, said.refusals());
+    }
+
+    /** Whether the client's shard has one leader, whose routes all nodes know. */
+    private static boolean isSettled(Collection<NodeAnswer> responses) {
+        List<MessagePath> paths = responses.stream().map(NodeAnswer::getMessagePath).toList();
+        List<MessagePath> leaders = paths.stream().filter(MessagePath::getLeadsShard).toList();
+        if (leaders.size() != 1) {
+            return false;
+        }
+        SessionHere session = leaders.getFirst().getSession();
+        return !session.getDurable()
+                || !session.getMatches()
+                || paths.stream()
+                        .allMatch(path -> path.getToShardsList().contains(session.getShard()));
     }
 
     /** The first node for which that holds. */

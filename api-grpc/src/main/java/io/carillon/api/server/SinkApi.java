@@ -26,6 +26,7 @@ import io.carillon.api.v1.SkipSinkMessagesResponse;
 import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -124,10 +125,9 @@ final class SinkApi extends SinkServiceImplBase {
 
     private void tellAllQueues(String name, NodeQuestion question) throws Refused {
         Sink sink = find(name);
-        int told =
-                nodes.ask(question).understood().answers().values().stream()
-                        .mapToInt(NodeAnswer::getSinkQueues)
-                        .sum();
+        NodeFanOut.Said said =
+                nodes.askLeaders(question, responses -> queuesReached(responses) >= parallel(sink));
+        int told = queuesReached(said.understood().answers().values());
         if (told < parallel(sink)) {
             throw new Refused(
                     Code.UNAVAILABLE,
@@ -136,13 +136,30 @@ final class SinkApi extends SinkServiceImplBase {
         }
     }
 
+    private static int queuesReached(Collection<NodeAnswer> responses) {
+        return responses.stream().mapToInt(NodeAnswer::getSinkQueues).sum();
+    }
+
     private Map<String, Sink> sinks() throws Refused {
         NodeQuestion question =
                 NodeQuestion.newBuilder()
                         .setListSinks(ListSinksRequest.getDefaultInstance())
                         .build();
+        return merge(
+                nodes.askLeaders(question, SinkApi::allHaveLeaders)
+                        .understood()
+                        .answers()
+                        .values());
+    }
+
+    private static boolean allHaveLeaders(Collection<NodeAnswer> responses) {
+        return merge(responses).values().stream()
+                .allMatch(sink -> sink.getQueuesCount() == parallel(sink));
+    }
+
+    private static Map<String, Sink> merge(Collection<NodeAnswer> responses) {
         Map<String, Sink> all = new TreeMap<>();
-        for (NodeAnswer answer : nodes.ask(question).understood().answers().values()) {
+        for (NodeAnswer answer : responses) {
             answer.getSinks()
                     .getSinksList()
                     .forEach(sink -> all.merge(sink.getName(), sink, SinkApi::sum));

@@ -45,7 +45,9 @@ record SubscriptionPage(
                     .setAfterClientId(token.substring(end + 1));
         }
         NodeFanOut.Said said =
-                nodes.ask(NodeQuestion.newBuilder().setFindSubscriptions(wanted).build())
+                nodes.askAllShards(
+                                NodeQuestion.newBuilder().setFindSubscriptions(wanted).build(),
+                                each -> each.getSubscriptions().getCoverage())
                         .understood();
         MergedPage<Subscription> all = new MergedPage<>(ORDER);
         for (NodeAnswer answer : said.answers().values()) {

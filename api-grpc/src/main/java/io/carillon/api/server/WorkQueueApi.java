@@ -10,6 +10,7 @@ import io.carillon.api.v1.ReplayWorkQueueResponse;
 import io.carillon.api.v1.WorkQueue;
 import io.carillon.api.v1.WorkQueueServiceGrpc;
 import io.grpc.stub.StreamObserver;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,9 +29,24 @@ final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
     }
 
     static ListWorkQueuesResponse list(NodeFanOut nodes) throws Refused {
-        NodeFanOut.Said said = nodes.ask(ListWorkQueuesRequest.getDefaultInstance()).understood();
+        NodeFanOut.Said said =
+                nodes.askLeaders(
+                                ListWorkQueuesRequest.getDefaultInstance(),
+                                WorkQueueApi::allHaveLeaders)
+                        .understood();
+        return ListWorkQueuesResponse.newBuilder()
+                .addAllQueues(merge(said.answers().values()))
+                .addAllMissingNodes(said.refusals().keySet())
+                .build();
+    }
+
+    private static boolean allHaveLeaders(Collection<NodeAnswer> responses) {
+        return merge(responses).stream().noneMatch(queue -> queue.getNode().isEmpty());
+    }
+
+    private static Collection<WorkQueue> merge(Collection<NodeAnswer> responses) {
         Map<String, WorkQueue> byName = new TreeMap<>();
-        for (NodeAnswer answer : said.answers().values()) {
+        for (NodeAnswer answer : responses) {
             for (WorkQueue queue : answer.getWorkQueues().getQueuesList()) {
                 byName.merge(
                         queue.getName(),
@@ -38,10 +54,7 @@ final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
                         (one, other) -> one.getNode().isEmpty() ? other : one);
             }
         }
-        return ListWorkQueuesResponse.newBuilder()
-                .addAllQueues(byName.values())
-                .addAllMissingNodes(said.refusals().keySet())
-                .build();
+        return byName.values();
     }
 
     @Override

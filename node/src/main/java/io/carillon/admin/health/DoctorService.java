@@ -61,8 +61,7 @@ public final class DoctorService extends DoctorServiceGrpc.DoctorServiceImplBase
     /** Asks in parallel, so that a hung node costs one timeout. */
     private Checkup checkup(GetCheckupRequest request) throws Refused {
         ClusterView view = new ClusterView(nodes);
-        var shards =
-                CompletableFuture.supplyAsync(() -> view.shards(""), Thread::startVirtualThread);
+        var shards = CompletableFuture.supplyAsync(view::settledShards, Thread::startVirtualThread);
         var checks =
                 CompletableFuture.supplyAsync(() -> nodes.ask(request), Thread::startVirtualThread);
         Cluster cluster = view.cluster();

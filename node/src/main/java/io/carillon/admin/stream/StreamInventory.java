@@ -47,7 +47,11 @@ record StreamInventory(
 
     /** Asks all nodes. Blocks. */
     static StreamInventory collect(NodeFanOut nodes) throws Refused {
-        NodeFanOut.Said responses = nodes.ask(ListStreamsRequest.getDefaultInstance()).understood();
+        NodeFanOut.Said responses =
+                nodes.askAllShards(
+                                ListStreamsRequest.getDefaultInstance(),
+                                each -> each.getStreamSizes().getCoverage())
+                        .understood();
         Map<StreamId, StreamSize> sizes = new HashMap<>();
         Set<Integer> led = new HashSet<>();
         int shards = 1;

@@ -30,6 +30,7 @@ public final class Broker implements OneAtATime.Large {
 
     private final Pki pki;
     private final List<ClusterNode> nodes;
+    private final Runnable awaitStart;
     private final AtomicInteger turn = new AtomicInteger();
 
     private Broker(Path folder, int size) {
@@ -38,8 +39,11 @@ public final class Broker implements OneAtATime.Large {
         if (size == 1) {
             Path dataDir = folder.resolve("data");
             nodes = List.of(new ClusterNode("alone", hosts.getFirst(), dataDir, settings()));
+            awaitStart = nodes.getFirst()::awaitReady;
         } else {
-            nodes = new Cluster(folder, hosts, settings()).nodes();
+            Cluster cluster = new Cluster(folder, hosts, settings()).tolerateStalls();
+            nodes = cluster.nodes();
+            awaitStart = cluster::awaitCalm;
         }
         startNodes();
     }
@@ -112,7 +116,7 @@ public final class Broker implements OneAtATime.Large {
     private void startNodes() {
         try {
             nodes.forEach(ClusterNode::launch);
-            nodes.forEach(ClusterNode::awaitReady);
+            awaitStart.run();
         } catch (Throwable e) {
             System.err.println("The broker printed last:\n" + outputs());
             close();

@@ -23,7 +23,7 @@ public final class BrokerClock {
         try (TestClient client = ClientKind.HIVEMQ_5.open(broker.tcp(), options)) {
             client.connect();
             client.publish(
-                    Message.retained(topic, "started", 0)
+                    Message.retained(topic, "started", 1)
                             .with(Properties.expiringAfter(EXPIRY_SECONDS)));
             await().atMost(Within.SECONDS, TimeUnit.SECONDS)
                     .until(() -> elapsedSeconds(client, topic) >= seconds);

@@ -85,12 +85,6 @@ public final class BrokerProcess extends ManagedProcess {
         return new BrokerProcess("broker", launcher, List.of(), dataDir, settings).awaitReady();
     }
 
-    /** Starts the {@code bin/carillon} of another distribution. */
-    public static BrokerProcess launchOther(Path program, Path dataDir, List<String> settings) {
-        return new BrokerProcess(
-                "broker", Launcher.forTests(program), List.of(), dataDir, settings);
-    }
-
     /** Starts a new process with the same data and settings. */
     public BrokerProcess relaunch() {
         if (isAlive()) {

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,8 +21,15 @@ public class Cluster implements AutoCloseable {
     /** The setting for as many as users have, where a test depends on that. */
     public static final String DEFAULT_SHARDS = "cluster.shards=16";
 
+    /**
+     * The setting for tests in which no node fails: a stall on a busy machine then causes no
+     * failover.
+     */
+    public static final String TOLERATE_STALLS = "cluster.failureTimeout=15s";
+
     public static final int PEER_PORT = 5702;
     private static final int OUTPUT_LINES_SHOWN = 60;
+    private static final Pattern SHARD_LABEL = Pattern.compile("shard=\"\\d+\"");
 
     private final String name;
     private final NodeFactory factory;
@@ -155,6 +164,7 @@ public class Cluster implements AutoCloseable {
                 .sum();
     }
 
+    /** Whether leaders are balanced, and the last handover has ended. */
     public boolean isCalm() {
         DoubleSummaryStatistics led =
                 nodes.stream()
@@ -163,8 +173,24 @@ public class Cluster implements AutoCloseable {
                                         n -> n.metricOrZero("carillon_shards_led")));
         return led.getMin() > 0
                 && led.getMax() - led.getMin() <= 1
+                && led.getSum() >= shardCount()
                 && nodes.stream()
                         .allMatch(n -> n.metricOrZero("carillon_cluster_nodes") == nodes.size());
+    }
+
+    private int shardCount() {
+        return nodes.stream()
+                .flatMap(node -> node.series("carillon_shard_term").keySet().stream())
+                .flatMap(series -> SHARD_LABEL.matcher(series).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toSet())
+                .size();
+    }
+
+    /** Applies {@link #TOLERATE_STALLS} from the next start on. */
+    public Cluster tolerateStalls() {
+        nodes.forEach(node -> node.addSettings(List.of(TOLERATE_STALLS)));
+        return this;
     }
 
     /** What its nodes have as {@code cluster.name}. */
