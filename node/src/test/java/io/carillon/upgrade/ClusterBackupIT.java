@@ -9,6 +9,7 @@ import io.carillon.testing.cluster.ClusterNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every kind of stored state survives a backup and a restore into another topology. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(WithOwnNodes.HEAVY_ORDER)
 @Tag("cluster")
 final class ClusterBackupIT {
     @TempDir Path folder;

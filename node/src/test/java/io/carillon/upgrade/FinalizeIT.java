@@ -22,6 +22,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Upgrades the data of earlier releases, rolls back, and finalizes. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
+@Order(WithOwnNodes.HEAVY_ORDER)
 @Tag("programs")
 final class FinalizeIT {
     private static final String ADDED = "added-while-mixed";

@@ -29,9 +29,6 @@ public final class BrokerProcess extends ManagedProcess {
 
     private static final Pattern READY = Pattern.compile("(carillon ready.*)\n");
 
-    /** A gRPC connection that breaks in the middle of a frame leaks that buffer. */
-    private static final String NOT_OURS = "io.netty.handler.codec.http2";
-
     private final Supplier<BrokerProcess> relaunch;
     private final boolean checksLeaks;
     private volatile String readyLine = "";
@@ -145,7 +142,10 @@ public final class BrokerProcess extends ManagedProcess {
             List<String> leaks =
                     fullOutput()
                             .lines()
-                            .filter(line -> line.contains("LEAK: ") && !line.contains(NOT_OURS))
+                            .filter(
+                                    line ->
+                                            line.contains("LEAK: ")
+                                                    && !line.contains(LeakReports.NOT_OURS))
                             .toList();
             if (!leaks.isEmpty()) {
                 throw new AssertionError("the broker leaked buffers: " + leaks);
