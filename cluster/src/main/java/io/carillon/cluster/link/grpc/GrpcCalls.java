@@ -15,14 +15,11 @@ import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** {@link PeerCalls} as a unary method beside the links' stream. */
 final class GrpcCalls implements PeerCalls {
-    private static final long PROBE_SECONDS_MAX = 5;
-
     private final Channels channels;
     private Function<byte[], Optional<byte[]>> handler = _ -> Optional.empty();
 
@@ -60,24 +57,6 @@ final class GrpcCalls implements PeerCalls {
                 var _ = target.thenAccept(opened -> opened.channel().shutdownNow());
             }
         };
-    }
-
-    /** Only releases below feature level 3 lack this method. Blocks. */
-    boolean isUnimplementedAt(InetSocketAddress address) {
-        ManagedChannel channel = channels.open(address);
-        try {
-            return send(new Target(address, channel), new byte[0])
-                    .toCompletableFuture()
-                    .orTimeout(PROBE_SECONDS_MAX, TimeUnit.SECONDS)
-                    .handle(
-                            (_, failure) ->
-                                    failure != null
-                                            && Status.fromThrowable(failure).getCode()
-                                                    == Status.Code.UNIMPLEMENTED)
-                    .join();
-        } finally {
-            channel.shutdownNow();
-        }
     }
 
     private record Target(InetSocketAddress address, ManagedChannel channel) {}

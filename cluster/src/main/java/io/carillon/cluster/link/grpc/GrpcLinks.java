@@ -44,6 +44,7 @@ public final class GrpcLinks implements AutoCloseable {
     private final Credentials credentials;
     private final PeerLinks links;
     private final GrpcCalls calls;
+    private final ReleaseProbe probe;
     private final Server server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -62,6 +63,7 @@ public final class GrpcLinks implements AutoCloseable {
         this.loop = new NettyLoop(io.loop(), "link-0");
         Channels channels = new Channels(io, credentials, settings);
         this.calls = new GrpcCalls(channels);
+        this.probe = new ReleaseProbe(channels);
         this.links =
                 new PeerLinks(
                         loop,
@@ -159,7 +161,7 @@ public final class GrpcLinks implements AutoCloseable {
      * if TLS is required. Blocks; never on the loop.
      */
     public boolean findsOlderRelease(InetSocketAddress peer) {
-        return calls.isUnimplementedAt(peer);
+        return probe.findsOlderRelease(peer);
     }
 
     /** The links' certificates, which follow each reload; empty without TLS. */

@@ -1,9 +1,12 @@
 package io.carillon.cluster.link.grpc;
 
+import io.netty.handler.ssl.SslClosedEngineException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -37,7 +40,10 @@ final class TransportLog extends Handler {
     @Override
     public synchronized void publish(LogRecord entry) {
         Throwable cause = entry.getThrown();
-        if (cause == null) {
+        // A write to a peer that has just disconnected says nothing about its certificate.
+        if (cause == null
+                || Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(SslClosedEngineException.class::isInstance)) {
             return;
         }
         long now = System.nanoTime();

@@ -7,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.NettyServerBuilder;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that prove themselves by certificates. */
 @Timeout(60)
@@ -159,6 +167,36 @@ class LinkTlsTest {
                 GrpcNode plain = GrpcNode.start("c")) {
             assertFalse(a.grpc.findsOlderRelease(current.grpc.address()));
             assertFalse(a.grpc.findsOlderRelease(plain.grpc.address()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyALinkServiceWithANodeCertificateIsAnOlderRelease(boolean servesLinks)
+            throws Exception {
+        var service = ServerServiceDefinition.builder(LinkMethod.SERVICE);
+        if (servesLinks) {
+            service.addMethod(
+                    LinkMethod.STREAM,
+                    (call, _) -> {
+                        call.sendHeaders(new Metadata());
+                        return new ServerCall.Listener<>() {};
+                    });
+        }
+        Server server =
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress("127.0.0.1", 0),
+                                new Credentials(Optional.of(files("b", authority))).server())
+                        .maxConcurrentCallsPerConnection(1)
+                        .addService(service.build())
+                        .build()
+                        .start();
+        try (GrpcNode a = node("a", files("a", authority))) {
+            assertEquals(
+                    servesLinks,
+                    a.grpc.findsOlderRelease(new InetSocketAddress("127.0.0.1", server.getPort())));
+        } finally {
+            server.shutdownNow();
         }
     }
 
