@@ -177,20 +177,15 @@ final class DistributionIT {
                 Files.readString(Path.of("target/aot.log")));
     }
 
-    /** The JVM replays the recorded tiers. With only tier 1, nodes would never be optimized. */
+    /** The JVM would replay the training's tier 1, so nodes would never be optimized. */
     @Test
-    void theCacheHoldsOptimizedMethodsOfTheBroker() throws Exception {
-        String options = "-Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:+AOTPrintTrainingInfo";
+    void theCacheHoldsNoCompilerTiers() throws Exception {
+        String options =
+                "-Xmx256m -XX:AOTMode=on -XX:+UnlockDiagnosticVMOptions -XX:+AOTPrintTrainingInfo";
         Outcome outcome = launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", options), "--version");
 
-        assertTrue(
-                outcome.output
-                        .lines()
-                        .anyMatch(
-                                line ->
-                                        line.startsWith("  C io/carillon/")
-                                                && line.contains("L4 ")),
-                Files.readString(Path.of("target/aot.log")));
+        assertEquals(0, outcome.status, outcome.output);
+        assertFalse(outcome.output.contains(" io/carillon/"), "the cache has training data");
     }
 
     @Test
