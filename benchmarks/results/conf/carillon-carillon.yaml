@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:24248
+    bind: 127.0.0.1:26098
   tls:
     type: mqtts
-    bind: 127.0.0.1:24249
+    bind: 127.0.0.1:26099
     tls:
       certificate: server.pem
       privateKey: server.key
