@@ -56,12 +56,10 @@ record ConnectAttempt(
     }
 
     private static SslContext context(RemoteTlsConfig config) throws IOException {
+        // Not OPENSSL_REFCNT: nobody releases an attempt that is ready after its loop has stopped.
         SslContextBuilder builder =
                 SslContextBuilder.forClient()
-                        .sslProvider(
-                                OpenSsl.isAvailable()
-                                        ? SslProvider.OPENSSL_REFCNT
-                                        : SslProvider.JDK)
+                        .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                         .protocols("TLSv1.2", "TLSv1.3")
                         .endpointIdentificationAlgorithm(config.verifyHost() ? "HTTPS" : null);
         if (config.ca().isPresent()) {
