@@ -3,7 +3,6 @@ package io.carillon.clusterit;
 import static io.carillon.testing.cluster.Cluster.SHARDS;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.e2e.broker.Link;
@@ -35,7 +34,7 @@ final class AcrossNodesIT {
 
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
-    @AutoClose private final NodeClients clients = NodeClients.toleratingStalls();
+    @AutoClose private final NodeClients clients = new NodeClients();
     private final String topic = Names.topic();
     private final String clientId = Names.clientId();
 
@@ -180,8 +179,7 @@ final class AcrossNodesIT {
         TestClient before = clients.connect(node(0), options);
         before.subscribe(topic, 2);
         for (int number : new int[] {1, 2, 0}) {
-            TestClient next = clients.open(node(number), options);
-            assertEquals(durable, next.connect());
+            TestClient next = clients.connect(node(number), options, durable);
             assertEquals(SESSION_TAKEN_OVER, before.awaitEnd());
             if (!durable) {
                 next.subscribe(topic, 2);
@@ -211,15 +209,13 @@ final class AcrossNodesIT {
                     queued.add(message);
                 }
             }
-            TestClient again = clients.open(node, options);
-            assertTrue(again.connect(), node.name());
+            TestClient again = clients.resume(node, options);
             assertEquals(queued, again.receive(queued.size()), node.name());
             again.disconnect();
         }
-        TestClient clean = clients.open(node(1), ClientOptions.transientSession(clientId));
-        assertFalse(clean.connect());
-        clean.disconnect();
-        assertFalse(clients.open(node(2), options).connect());
+        ClientOptions clean = ClientOptions.transientSession(clientId);
+        clients.connect(node(1), clean, /* sessionPresent= */ false).disconnect();
+        clients.connect(node(2), options, /* sessionPresent= */ false);
     }
 
     /** A will is published at all nodes; who comes back elsewhere in time stops it. */

@@ -74,9 +74,9 @@ final class ClocksApartIT {
         String topic = "door/" + from.name() + to.name();
         try (RawClient receiver = RawClient.ofOneConnection("receiver", MqttVersion.V5);
                 RawClient sender = RawClient.ofOneConnection("sender", MqttVersion.V5)) {
-            receiver.connect(to.mqtt());
+            NodeClients.connectRaw(receiver, to);
             receiver.subscribe(topic, QoS.AT_LEAST_ONCE);
-            sender.connect(from.mqtt());
+            NodeClients.connectRaw(sender, from);
             long expiresAt = System.currentTimeMillis() + EXPIRY_MILLIS;
             sender.publish(
                     new Message(Topic.of(topic), new byte[] {1}, MessageProperties.NONE, expiresAt),
@@ -99,19 +99,19 @@ final class ClocksApartIT {
         List<RawClient> devices = new ArrayList<>();
         for (int i = 0; i < SESSIONS; i++) {
             RawClient device = RawClient.durable("device" + i, MqttVersion.V5);
-            device.connect(stopped.mqtt());
+            NodeClients.connectRaw(device, stopped);
             device.subscribe("to/all", QoS.AT_LEAST_ONCE);
             device.disconnect();
             devices.add(device);
         }
         try (RawClient sender = RawClient.ofOneConnection("sender", MqttVersion.V5)) {
-            sender.connect(other.mqtt());
+            NodeClients.connectRaw(sender, other);
             sender.publish("to/all", new byte[] {1}, QoS.AT_LEAST_ONCE, false);
             assertTrue(sender.poll(PATIENCE).isPresent(), "no PUBACK came");
         }
         stopped.terminate();
         for (RawClient device : devices) {
-            assertTrue(device.connect(other.mqtt()), "the session has ended");
+            assertTrue(NodeClients.connectRaw(device, other), "the session has ended");
             assertEquals("to/all", onlyMessage(device).topic().name());
             device.abort();
         }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class DiagnosisAcrossNodesIT {
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
-    @AutoClose private final NodeClients clients = NodeClients.toleratingStalls();
+    @AutoClose private final NodeClients clients = new NodeClients();
     private final String topic = Names.topic();
     private AdminCalls calls;
 

@@ -1,7 +1,6 @@
 package io.carillon.clusterit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientOptions;
@@ -52,8 +51,7 @@ final class Kept {
         reader.subscribe(topic + "/kept/+", 1);
         assertEquals(retained, Set.copyOf(reader.receive(COUNT)));
         for (String id : ids) {
-            TestClient client = clients.open(cluster.node(1), ClientOptions.durableSession(id));
-            assertTrue(client.connect(), id);
+            TestClient client = clients.resume(cluster.node(1), ClientOptions.durableSession(id));
             assertEquals(queued, client.receive());
             client.disconnect();
         }

@@ -68,7 +68,7 @@ final class LeftBehind {
     /** Leaves messages for the sessions: one of a client that hears no more than PUBREC. */
     private void leaveMessages(ClusterNode node) throws IOException {
         round++;
-        sender.connect(node.mqtt());
+        NodeClients.connectRaw(sender, node);
         byte[] payload = text("half sent").getBytes(StandardCharsets.ISO_8859_1);
         sender.publish(topic + "/queue", payload, QoS.EXACTLY_ONCE, false);
         sender.connection().expect(Pubrec.class);
@@ -85,7 +85,7 @@ final class LeftBehind {
 
     /** All of it is there, at whatever node a client is; then messages are left again. */
     void check(List<ClusterNode> nodes) throws IOException {
-        assertTrue(sender.connect(nodes.getLast().mqtt()), "the sender's session");
+        assertTrue(NodeClients.connectRaw(sender, nodes.getLast()), "the sender's session");
         while (sender.inFlight() > 0) {
             assertTrue(sender.poll(RawConnection.DEADLINE).isPresent(), "no answer to the sender");
         }
@@ -102,8 +102,7 @@ final class LeftBehind {
         Message will = Message.of(topic + "/queue", text("will"), 2);
         for (int i = 0; i < COUNT; i++) {
             ClusterNode node = nodes.get(i % nodes.size());
-            TestClient client = clients.open(node, ClientOptions.durableSession(ids.get(i)));
-            assertTrue(client.connect(), "session " + i + " at " + node);
+            TestClient client = clients.resume(node, ClientOptions.durableSession(ids.get(i)));
             assertEquals(halfSent, client.receive());
             assertEquals(will, client.receive()); // and so the one before came once
             client.disconnect();

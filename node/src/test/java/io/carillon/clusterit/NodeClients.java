@@ -1,6 +1,7 @@
 package io.carillon.clusterit;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientKind;
@@ -10,25 +11,23 @@ import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.RefusedException;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.Transport;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.testing.ConnectRefused;
+import io.carillon.testing.RawClient;
 import io.carillon.testing.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
-/** The clients of one test, each at a node; all end with it. */
+/**
+ * The clients of one test, each at a node; all end with it. Like real clients, they retry a CONNECT
+ * that is rejected as temporary, which happens after a stall or during an election.
+ */
 final class NodeClients implements AutoCloseable {
     private static final int SERVER_UNAVAILABLE = 0x88;
+    private static final int SERVER_BUSY = 0x89;
 
     private final Clients clients = new Clients();
-    private boolean waitsForLease;
-
-    /**
-     * For tests that are not about availability: after a stall, a node briefly rejects connections.
-     */
-    static NodeClients toleratingStalls() {
-        NodeClients tolerant = new NodeClients();
-        tolerant.waitsForLease = true;
-        return tolerant;
-    }
 
     static Endpoint endpoint(ClusterNode node) {
         return new Endpoint(
@@ -48,21 +47,51 @@ final class NodeClients implements AutoCloseable {
     }
 
     TestClient connect(Endpoint endpoint, ClientOptions options) {
-        if (!waitsForLease) {
-            return clients.connect(ClientKind.HIVEMQ_5, endpoint, options);
-        }
+        return retrying(() -> clients.connect(ClientKind.HIVEMQ_5, endpoint, options));
+    }
+
+    /** A connected client whose CONNACK must have that Session Present flag. */
+    TestClient connect(ClusterNode node, ClientOptions options, boolean sessionPresent) {
+        return retrying(
+                () -> {
+                    TestClient client = open(node, options);
+                    String what = "Session Present for " + options.clientId() + " at " + node;
+                    assertEquals(sessionPresent, client.connect(), what);
+                    return client;
+                });
+    }
+
+    /** A connected client whose session must exist. */
+    TestClient resume(ClusterNode node, ClientOptions options) {
+        return connect(node, options, /* sessionPresent= */ true);
+    }
+
+    /** Connects a client that the caller closes, and returns Session Present. */
+    static boolean connectRaw(RawClient client, ClusterNode node) {
+        return retrying(() -> client.connect(node.mqtt()));
+    }
+
+    private static <T> T retrying(Callable<T> connect) {
         return await("the node accepts connections")
+                .atMost(ClusterNode.DEADLINE)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(
-                        e ->
-                                e instanceof RefusedException refused
-                                        && refused.code() == SERVER_UNAVAILABLE)
-                .until(() -> clients.connect(ClientKind.HIVEMQ_5, endpoint, options), _ -> true);
+                .ignoreExceptionsMatching(NodeClients::isTemporary)
+                .until(connect, _ -> true);
     }
 
-    /** A client that is not connected yet. */
+    private static boolean isTemporary(Throwable failure) {
+        return switch (failure) {
+            case RefusedException e -> e.code() == SERVER_UNAVAILABLE || e.code() == SERVER_BUSY;
+            case ConnectRefused e ->
+                    e.reason() == ReasonCode.SERVER_UNAVAILABLE
+                            || e.reason() == ReasonCode.SERVER_BUSY;
+            default -> false;
+        };
+    }
+
+    /** A client that is not connected yet and never retries, for tests of availability. */
     TestClient open(ClusterNode node, ClientOptions options) {
         return clients.open(ClientKind.HIVEMQ_5, endpoint(node), options);
     }

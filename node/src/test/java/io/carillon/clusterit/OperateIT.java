@@ -61,7 +61,7 @@ final class OperateIT {
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
     @TempDir Path home;
-    @AutoClose private final NodeClients clients = NodeClients.toleratingStalls();
+    @AutoClose private final NodeClients clients = new NodeClients();
     @AutoClose private AdminCalls calls;
 
     @BeforeEach

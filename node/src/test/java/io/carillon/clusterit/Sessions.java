@@ -33,7 +33,7 @@ final class Sessions {
         try {
             for (int i = 0; i < count; i++) {
                 RawClient client = RawClient.durable(topic + "/" + i, MqttVersion.V5);
-                client.connect(node.mqtt());
+                NodeClients.connectRaw(client, node);
                 client.subscribe(topic + "/" + i, QoS.AT_LEAST_ONCE);
                 sessions.clients.add(client);
             }
