@@ -11,7 +11,6 @@ import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.RefusedException;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.Transport;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.testing.ConnectRefused;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.cluster.ClusterNode;
@@ -24,8 +23,10 @@ import java.util.concurrent.Callable;
  * that is rejected as temporary, which happens after a stall or during an election.
  */
 final class NodeClients implements AutoCloseable {
+    private static final int UNSPECIFIED_ERROR = 0x80;
     private static final int SERVER_UNAVAILABLE = 0x88;
     private static final int SERVER_BUSY = 0x89;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Clients clients = new Clients();
 
@@ -72,21 +73,27 @@ final class NodeClients implements AutoCloseable {
     }
 
     private static <T> T retrying(Callable<T> connect) {
+        long beginNanos = System.nanoTime();
         return await("the node accepts connections")
                 .atMost(ClusterNode.DEADLINE)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(NodeClients::isTemporary)
+                .ignoreExceptionsMatching(e -> isTemporary(e, beginNanos))
                 .until(connect, _ -> true);
     }
 
-    private static boolean isTemporary(Throwable failure) {
-        return switch (failure) {
-            case RefusedException e -> e.code() == SERVER_UNAVAILABLE || e.code() == SERVER_BUSY;
-            case ConnectRefused e ->
-                    e.reason() == ReasonCode.SERVER_UNAVAILABLE
-                            || e.reason() == ReasonCode.SERVER_BUSY;
+    /** A CONNECT that waits for a leader until {@code mqtt.connectTimeout} may get 0x80. */
+    private static boolean isTemporary(Throwable failure, long beginNanos) {
+        int code =
+                switch (failure) {
+                    case RefusedException e -> e.code();
+                    case ConnectRefused e -> e.reason().value();
+                    default -> -1;
+                };
+        return switch (code) {
+            case SERVER_UNAVAILABLE, SERVER_BUSY -> true;
+            case UNSPECIFIED_ERROR -> System.nanoTime() - beginNanos >= CONNECT_TIMEOUT.toNanos();
             default -> false;
         };
     }
