@@ -14,7 +14,6 @@ import io.carillon.upgrade.StoredRows;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
@@ -73,7 +72,8 @@ final class NewDisksIT {
     /** Whatever made it differ: no checksum tells that rows are missing. */
     @Test
     void aCopyThatDiffersIsFoundAndFilledAnew() throws IOException {
-        Kept kept = new Kept(THREE.cluster(), clients, Names.topic());
+        // With this prefix every shard has a retained message; with some others, one has none.
+        Kept kept = new Kept(THREE.cluster(), clients, "diverged");
         ClusterNode node = THREE.cluster().nodes().getLast();
         node.terminate();
         try (StoredRows rows = new StoredRows(node.dataDir())) {
@@ -82,7 +82,7 @@ final class NewDisksIT {
         node.launch();
         node.awaitReady();
         await("all of its copies are found out")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(ClusterNode.DEADLINE)
                 .until(() -> node.metric("carillon_shards_diverged_total") >= SHARDS);
         leadAll(node);
         kept.check();
@@ -94,7 +94,7 @@ final class NewDisksIT {
                 MoveLeaderRequest request =
                         MoveLeaderRequest.newBuilder().setShard(shard).setNode(node.name()).build();
                 await("shard " + shard + " is led by " + node.name())
-                        .atMost(Duration.ofSeconds(60))
+                        .atMost(ClusterNode.DEADLINE)
                         .ignoreExceptionsInstanceOf(
                                 StatusRuntimeException.class) // it is on the move
                         .until(() -> calls.cluster().moveLeader(request) != null);
