@@ -226,7 +226,8 @@ final class AcrossNodesIT {
         Message will = Message.of(topic + "/will", "gone", 1);
         ClientOptions options = ClientOptions.durableSession(clientId);
         try (Link link = new Link(NodeClients.endpoint(node(0)))) {
-            TestClient first = clients.connect(link.endpoint(), options.withWill(will, 2));
+            Message cancelled = Message.of(topic + "/will", "cancelled", 1);
+            TestClient first = clients.connect(link.endpoint(), options.withWill(cancelled, 60));
             link.cut();
             first.awaitEnd();
             TestClient second =
@@ -257,15 +258,14 @@ final class AcrossNodesIT {
             publisher.publish(message);
         }
         subscriber.receive(20);
-        assertTrue(
-                node(0).metric("carillon_peer_messages_total{direction=\"sent\"}") >= before + 20);
+        awaitMetric(node(0), "carillon_peer_messages_total{direction=\"sent\"}", before + 20);
         double led = 0;
         for (ClusterNode node : nodes()) {
-            assertEquals(3, node.metric("carillon_cluster_nodes"), node.name());
-            assertEquals(1, node.metric("carillon_cluster_majority"), node.name());
-            assertEquals(1, node.metric("carillon_cluster_ready"), node.name());
-            assertEquals(2, node.metric("carillon_peer_up"), node.name());
-            await(node.name()).until(() -> node.metric("carillon_forward_unanswered_bytes") == 0);
+            awaitGauge(node, "carillon_cluster_nodes", 3);
+            awaitGauge(node, "carillon_cluster_majority", 1);
+            awaitGauge(node, "carillon_cluster_ready", 1);
+            awaitGauge(node, "carillon_peer_up", 2);
+            awaitGauge(node, "carillon_forward_unanswered_bytes", 0);
             assertEquals(SHARDS, node.metric("carillon_shards_held"), node.name());
             assertTrue(node.metric("carillon_shard_term{shard=\"3\"}") >= 1, node.name());
             assertTrue(node.metric("carillon_shard_apply_lag_entries") >= 0, node.name());
@@ -274,6 +274,10 @@ final class AcrossNodesIT {
         assertTrue(led >= SHARDS, "elections won: " + led);
         awaitMetric(node(0), "carillon_routes{wanted=\"elsewhere\"}", 1);
         assertTrue(node(0).metric("carillon_peer_bytes_total{peer=\"node-2\"}") > 0);
+    }
+
+    private static void awaitGauge(ClusterNode node, String series, int value) {
+        node.await(series + " was " + value, () -> node.metric(series) == value);
     }
 
     private static void awaitMetric(ClusterNode node, String series, double least) {

@@ -84,7 +84,7 @@ final class BridgeIT {
     /** The one node that has it connected. */
     private static ClusterNode awaitRunning(Collection<ClusterNode> nodes) {
         return Awaitility.await("the bridge runs at one node")
-                .atMost(Duration.ofSeconds(30))
+                .atMost(ClusterNode.DEADLINE)
                 .until(
                         () -> nodes.stream().filter(BridgeIT::runs).toList(),
                         running -> running.size() == 1)

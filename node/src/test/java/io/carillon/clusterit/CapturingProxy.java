@@ -24,7 +24,7 @@ final class CapturingProxy implements AutoCloseable {
 
     CapturingProxy() throws IOException {
         server = new ServerSocket(FreePorts.next(), 0, HOST);
-        Thread.startVirtualThread(this::accept);
+        spawn(this::accept);
     }
 
     String address() {
@@ -65,11 +65,16 @@ final class CapturingProxy implements AutoCloseable {
         blocked = block;
     }
 
+    /** Other tests can occupy all carriers of virtual threads, which would stall the links. */
+    private static void spawn(Runnable task) {
+        Thread.ofPlatform().daemon().start(task);
+    }
+
     private void accept() {
         try {
             while (true) {
                 Socket client = server.accept();
-                Thread.startVirtualThread(() -> serve(client));
+                spawn(() -> serve(client));
             }
         } catch (IOException _) {
             // The proxy is closed.
@@ -79,7 +84,7 @@ final class CapturingProxy implements AutoCloseable {
     private void serve(Socket client) {
         try (client;
                 Socket node = new Socket(HOST, targetPort)) {
-            Thread.startVirtualThread(() -> copy(node, client));
+            spawn(() -> copy(node, client));
             copy(client, node);
         } catch (IOException _) {
             // The node is down.

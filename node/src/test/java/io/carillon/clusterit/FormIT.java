@@ -15,7 +15,6 @@ import io.carillon.testing.cluster.Loopback;
 import io.carillon.testing.cluster.RunningCluster;
 import io.carillon.testing.cluster.WithClusters;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,7 +36,7 @@ final class FormIT {
             first.launch();
             first.awaitUnready();
             // It says over HTTP that it is not ready some time before clients can ask it.
-            await("a refusal").atMost(Duration.ofSeconds(30)).untilAsserted(() -> refuses(first));
+            await("a refusal").atMost(ClusterNode.DEADLINE).untilAsserted(() -> refuses(first));
             cluster.node(1).launch();
             cluster.node(0).launch(); // a cluster is founded by all of its nodes
             cluster.awaitReady();

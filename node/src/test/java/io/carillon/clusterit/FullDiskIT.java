@@ -49,6 +49,8 @@ final class FullDiskIT {
                 full.awaitReady();
                 ClusterNode node = cluster.node(0);
                 node.awaitOutput("the disk of node node-2 is nearly full");
+                // Shards stop growing up to a second after that log line.
+                node.await("shards stopped growing", () -> node.metric("carillon_disk_full") == 1);
                 for (int i = 0; i < SESSIONS; i++) {
                     TestClient away =
                             clients.connect(node, ClientOptions.durableSession(Names.clientId()));

@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,8 +181,7 @@ final class OperateIT {
         assertEquals(User.newBuilder().setName("ann").addHashes("argon2id").build(), ann);
         awaitAnswer(Mqtt5ConnAckReasonCode.SUCCESS, "pencil");
         awaitAnswer(Mqtt5ConnAckReasonCode.BAD_USER_NAME_OR_PASSWORD, "pen");
-        Mqtt5BlockingClient connected = client(2);
-        logIn(connected, "pencil");
+        Mqtt5BlockingClient connected = logInWhenAvailable(2, "pencil");
         RemoveUserRequest remove = RemoveUserRequest.newBuilder().setName("ann").build();
         assertEquals(3, calls.users().removeUser(remove).getNodesCount());
         await().atMost(ClusterNode.DEADLINE).until(() -> !connected.getState().isConnected());
@@ -206,6 +206,27 @@ final class OperateIT {
         } catch (Mqtt5ConnAckException e) {
             return e.getMqttMessage().getReasonCode();
         }
+    }
+
+    private static Mqtt5BlockingClient logInWhenAvailable(int node, String password) {
+        return await("the node accepts the login")
+                .atMost(ClusterNode.DEADLINE)
+                .ignoreExceptionsMatching(OperateIT::isUnavailable)
+                .until(
+                        () -> {
+                            Mqtt5BlockingClient client = client(node);
+                            logIn(client, password);
+                            return client;
+                        },
+                        _ -> true);
+    }
+
+    private static boolean isUnavailable(Throwable failure) {
+        return failure instanceof Mqtt5ConnAckException e
+                && switch (e.getMqttMessage().getReasonCode()) {
+                    case SERVER_UNAVAILABLE, SERVER_BUSY -> true;
+                    default -> false;
+                };
     }
 
     private static Mqtt5BlockingClient client(int node) {
@@ -253,12 +274,16 @@ final class OperateIT {
                             carillonctl(node).expect("network +10.9.0.0/16", "ban", "list");
                             return true;
                         });
+        await("it is counted again")
+                .atMost(ClusterNode.DEADLINE)
+                .until(() -> cluster().getSize() == 3 && cluster().getReplicas() == 3);
         List<SyncProgress> progress = new ArrayList<>();
+        // A reassignment that is stuck is planned again only after a minute.
         calls.cluster()
+                .withDeadlineAfter(ClusterNode.DEADLINE.toSeconds(), TimeUnit.SECONDS)
                 .awaitSync(AwaitSyncRequest.getDefaultInstance())
                 .forEachRemaining(progress::add);
         assertEquals(progress.getLast().getReplicas(), progress.getLast().getReplicasInSync());
-        assertEquals(3, cluster().getSize());
         assertTrue(shards().stream().allMatch(shard -> shard.getReplicasCount() == 3));
         await("the request is taken back")
                 .atMost(ClusterNode.DEADLINE)
@@ -273,6 +298,7 @@ final class OperateIT {
         other.expect("Decommissioning node", "node", "retire", node.name());
         await("it is known").until(() -> describe(node).getState() == Node.State.RETIRING);
         other.expect("stays", "node", "retire", node.name(), "--undo");
+        await("it is counted again").until(() -> cluster().getReplicas() == 3);
         other.expect("(\\d+) of \\1 replicas in sync", "cluster", "sync");
         await("it is ready").until(() -> describe(node).getState() == Node.State.READY);
     }
