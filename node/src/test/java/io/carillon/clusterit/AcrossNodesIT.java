@@ -258,7 +258,8 @@ final class AcrossNodesIT {
             publisher.publish(message);
         }
         subscriber.receive(20);
-        awaitMetric(node(0), "carillon_peer_messages_total{direction=\"sent\"}", before + 20);
+        assertTrue(
+                node(0).metric("carillon_peer_messages_total{direction=\"sent\"}") >= before + 20);
         double led = 0;
         for (ClusterNode node : nodes()) {
             awaitGauge(node, "carillon_cluster_nodes", 3);
