@@ -45,10 +45,11 @@ final class DeliveryRecord implements ReconnectingClient.Turn {
         return true;
     }
 
-    /** Goes on until so many numbers of each topic are there, and then until nothing comes. */
-    void complete(RawClient client, Map<String, Integer> sent) throws IOException {
-        while (!sent.entrySet().stream()
-                .allMatch(each -> of(each.getKey()).firsts.size() >= each.getValue())) {
+    /** Reads until each topic has its last number (-1 for none), then until nothing arrives. */
+    void complete(RawClient client, Map<String, Integer> last) throws IOException {
+        while (!last.entrySet().stream()
+                .filter(each -> each.getValue() >= 0)
+                .allMatch(each -> of(each.getKey()).firsts.contains(each.getValue()))) {
             Optional<ClientEvent> event = client.poll(RawConnection.DEADLINE);
             if (event.isEmpty()) {
                 // The check will say which are missing.
@@ -56,7 +57,12 @@ final class DeliveryRecord implements ReconnectingClient.Turn {
             }
             note(event);
         }
-        client.drain(QUIET).forEach(this::note);
+        // Recorded one by one, so that a broken connection hides no duplicate.
+        Optional<ClientEvent> late = client.poll(QUIET);
+        while (late.isPresent()) {
+            note(late);
+            late = client.poll(QUIET);
+        }
     }
 
     /**

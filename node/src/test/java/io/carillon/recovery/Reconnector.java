@@ -11,7 +11,34 @@ public final class Reconnector {
     private static final int DEADLINE_SECONDS = 90;
     private static final int PAUSE_MILLIS = 20;
 
+    /** Work on one connection that can be repeated on the next. */
+    @FunctionalInterface
+    interface Exchange {
+        void run(boolean sessionPresent) throws IOException;
+    }
+
     private Reconnector() {}
+
+    /**
+     * Connects and runs the exchange. It is repeated if a cluster closes the connection, as a node
+     * does that notices a partition late. A failed assertion is never repeated.
+     */
+    static void exchange(RawClient client, Place place, Exchange exchange)
+            throws IOException, InterruptedException {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
+        while (true) {
+            boolean sessionPresent = connect(client, place);
+            try {
+                exchange.run(sessionPresent);
+                return;
+            } catch (IOException e) {
+                if (!place.mayRefuse() || System.nanoTime() > until) {
+                    throw e;
+                }
+            }
+            pause();
+        }
+    }
 
     /**
      * Connects a client, trying again where that may help.

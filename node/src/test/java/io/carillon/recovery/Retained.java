@@ -10,7 +10,6 @@ import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.RawConnection;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,13 @@ final class Retained {
      * Checks, while nobody publishes, that each topic holds the last acknowledged number or a later
      * one that was sent.
      */
-    static void check(InetSocketAddress broker, Publishing publishing) throws IOException {
+    static void check(Place place, Publishing publishing) throws IOException, InterruptedException {
+        try (RawClient reader = RawClient.ofOneConnection("reader", MqttVersion.V5)) {
+            Reconnector.exchange(reader, place, _ -> compare(reader, publishing));
+        }
+    }
+
+    private static void compare(RawClient reader, Publishing publishing) throws IOException {
         Map<String, Integer> expected = new TreeMap<>();
         for (int i = 0; i < TOPICS; i++) {
             int last = publishing.lastAcknowledged(topicOf(i));
@@ -39,7 +44,7 @@ final class Retained {
                 expected.put(topicOf(i), last);
             }
         }
-        Map<String, Integer> found = read(broker, expected.keySet());
+        Map<String, Integer> found = read(reader, expected.keySet());
         expected.forEach(
                 (topic, last) -> {
                     int number = found.getOrDefault(topic, -1);
@@ -51,26 +56,23 @@ final class Retained {
                 });
     }
 
-    private static Map<String, Integer> read(InetSocketAddress broker, Set<String> topics)
+    private static Map<String, Integer> read(RawClient reader, Set<String> topics)
             throws IOException {
         Map<String, Integer> found = new HashMap<>();
-        try (RawClient reader = RawClient.ofOneConnection("reader", MqttVersion.V5)) {
-            reader.connect(broker);
-            reader.subscribe("state/+", QoS.AT_LEAST_ONCE);
-            while (!found.keySet().containsAll(topics)) {
-                Optional<ClientEvent> event = reader.poll(RawConnection.DEADLINE);
-                if (event.isEmpty()) {
-                    return found;
-                }
-                if (event.get() instanceof ClientEvent.Delivered(Publish publish)) {
-                    assertTrue(publish.retain(), () -> "nobody publishes, yet came " + publish);
-                    found.put(
-                            publish.message().topic().name(),
-                            Integer.parseInt(new String(publish.message().payload(), US_ASCII)));
-                }
+        reader.subscribe("state/+", QoS.AT_LEAST_ONCE);
+        while (!found.keySet().containsAll(topics)) {
+            Optional<ClientEvent> event = reader.poll(RawConnection.DEADLINE);
+            if (event.isEmpty()) {
+                return found;
             }
-            reader.disconnect();
-            return found;
+            if (event.get() instanceof ClientEvent.Delivered(Publish publish)) {
+                assertTrue(publish.retain(), () -> "nobody publishes, yet came " + publish);
+                found.put(
+                        publish.message().topic().name(),
+                        Integer.parseInt(new String(publish.message().payload(), US_ASCII)));
+            }
         }
+        reader.disconnect();
+        return found;
     }
 }

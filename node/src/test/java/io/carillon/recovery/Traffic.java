@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /**
@@ -25,6 +26,10 @@ public final class Traffic {
     private static final List<MqttVersion> VERSIONS = List.of(MqttVersion.V3_1_1, MqttVersion.V5);
     private static final int FIRST_SECONDS = 30;
     private static final int ROUND_SECONDS = 2;
+    private static final AtomicInteger RUNS = new AtomicInteger();
+
+    /** Tests share clusters, and the sessions of an earlier test may still redeliver. */
+    private final int run = RUNS.incrementAndGet();
 
     private final Place place;
     private final int perSecondMax;
@@ -66,7 +71,7 @@ public final class Traffic {
         }
         for (MqttVersion version : VERSIONS) {
             for (QoS qos : List.of(QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE)) {
-                String topic = "number/" + version + "/" + qos;
+                String topic = "number/" + run + "/" + version + "/" + qos;
                 Publishing turns = publishing(_ -> topic, qos, false);
                 numbers.put(topic, turns);
                 levels.put(topic, qos);
@@ -78,22 +83,23 @@ public final class Traffic {
 
     private RawClient subscriber(String name, MqttVersion version)
             throws IOException, InterruptedException {
-        RawClient client = connected(name, version);
-        client.subscribe("number/#", QoS.EXACTLY_ONCE);
+        RawClient client = newClient(name, version);
+        Reconnector.exchange(
+                client, place, _ -> client.subscribe("number/" + run + "/#", QoS.EXACTLY_ONCE));
         books.put(client, new DeliveryRecord(name));
         return client;
     }
 
     private void publish(String name, MqttVersion version, Publishing turns)
             throws IOException, InterruptedException {
-        publishing.add(new ReconnectingClient(connected(name, version), place, turns));
+        RawClient client = newClient(name, version);
+        Reconnector.connect(client, place);
+        publishing.add(new ReconnectingClient(client, place, turns));
     }
 
-    private RawClient connected(String name, MqttVersion version)
-            throws IOException, InterruptedException {
-        RawClient client = RawClient.durable(name, version);
+    private RawClient newClient(String name, MqttVersion version) {
+        RawClient client = RawClient.durable(name + "-" + run, version);
         clients.add(client);
-        Reconnector.connect(client, place);
         return client;
     }
 
@@ -113,8 +119,10 @@ public final class Traffic {
     }
 
     /** Checks what a broker has retained, while nobody publishes. */
-    void checkRetained(InetSocketAddress broker) throws IOException {
-        Retained.check(broker, states);
+    void checkRetained(InetSocketAddress broker) throws IOException, InterruptedException {
+        BrokerPlace only = new BrokerPlace();
+        only.up(broker);
+        Retained.check(only, states);
     }
 
     /** Publishes nothing more and waits until everything is acknowledged. */
@@ -127,14 +135,20 @@ public final class Traffic {
 
     /** Checks what every subscriber got, the one that was away included, and what is retained. */
     public void check() throws IOException, InterruptedException {
-        Map<String, Integer> due = new LinkedHashMap<>();
+        Map<String, Integer> last = new LinkedHashMap<>();
         numbers.forEach(
-                (topic, turns) -> due.put(topic, turns.sent() - turns.refused().cardinality()));
+                (topic, turns) ->
+                        last.put(topic, turns.refused().previousClearBit(turns.sent() - 1)));
         for (Map.Entry<RawClient, DeliveryRecord> each : books.entrySet()) {
-            if (!Reconnector.connect(each.getKey(), place)) {
-                throw new AssertionError("the broker has forgotten a session");
-            }
-            each.getValue().complete(each.getKey(), due);
+            Reconnector.exchange(
+                    each.getKey(),
+                    place,
+                    sessionPresent -> {
+                        if (!sessionPresent) {
+                            throw new AssertionError("the broker has forgotten a session");
+                        }
+                        each.getValue().complete(each.getKey(), last);
+                    });
         }
         books.values()
                 .forEach(
@@ -146,7 +160,7 @@ public final class Traffic {
                                                         levels.get(topic),
                                                         turns.sent(),
                                                         turns.refused())));
-        checkRetained(place.next());
+        Retained.check(place, states);
         clients.forEach(RawClient::close);
     }
 
