@@ -2,17 +2,19 @@ package io.carillon.recovery;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.ClientEvent;
 import io.carillon.testing.MachineClock;
 import io.carillon.testing.RawClient;
+import io.carillon.testing.RawConnection;
 import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +46,7 @@ final class WrongClockIT {
             // One after the other: that takes some seconds.
             for (RawClient device : devices) {
                 assertTrue(device.connect(broker.address()), "the session has ended");
-                assertEquals(1, device.drain(QUIET).size());
+                assertEquals("to/all", onlyMessage(device).topic().name());
                 device.abort();
             }
         }
@@ -75,18 +77,24 @@ final class WrongClockIT {
                             Topic.of("door"), new byte[] {1}, MessageProperties.NONE, expiresAt),
                     QoS.AT_LEAST_ONCE,
                     false);
-            assertTrue(sender.poll(Duration.ofSeconds(10)).isPresent(), "no PUBACK came");
+            assertTrue(sender.poll(RawConnection.DEADLINE).isPresent(), "no PUBACK came");
         }
 
         clock.set(Duration.ZERO);
         try (BrokerProcess broker = BrokerProcess.launch(clock.prefix(), data, List.of())) {
             broker.awaitReady();
             assertTrue(device.connect(broker.address()), "the session has ended");
-            List<Publish> got = device.drain(Duration.ofSeconds(1));
-            assertEquals(1, got.size());
-            assertEquals(expiresAt, got.getFirst().message().expiresAtMillis(), 60_000);
+            assertEquals(expiresAt, onlyMessage(device).expiresAtMillis(), 60_000);
             device.abort();
         }
+    }
+
+    private static Message onlyMessage(RawClient device) throws IOException {
+        ClientEvent first =
+                device.poll(RawConnection.DEADLINE)
+                        .orElseThrow(() -> new AssertionError("the queued message is missing"));
+        assertEquals(List.of(), device.drain(QUIET));
+        return assertInstanceOf(ClientEvent.Delivered.class, first).publish().message();
     }
 
     private static List<RawClient> leaveWithMessages(BrokerProcess broker) throws IOException {
@@ -101,7 +109,7 @@ final class WrongClockIT {
         try (RawClient sender = RawClient.ofOneConnection("sender", MqttVersion.V5)) {
             sender.connect(broker.address());
             sender.publish("to/all", new byte[] {1}, QoS.AT_LEAST_ONCE, false);
-            assertTrue(sender.poll(Duration.ofSeconds(10)).isPresent(), "no PUBACK came");
+            assertTrue(sender.poll(RawConnection.DEADLINE).isPresent(), "no PUBACK came");
         }
         return devices;
     }
