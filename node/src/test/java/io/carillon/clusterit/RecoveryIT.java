@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -156,6 +157,7 @@ final class RecoveryIT {
     private static void awaitReplicas(AdminCalls calls) {
         List<SyncProgress> progress = new ArrayList<>();
         calls.cluster()
+                .withDeadlineAfter(ClusterNode.DEADLINE.toSeconds(), TimeUnit.SECONDS)
                 .awaitSync(AwaitSyncRequest.getDefaultInstance())
                 .forEachRemaining(progress::add);
         SyncProgress last = progress.getLast();

@@ -1,5 +1,7 @@
 package io.carillon.clusterit;
 
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.e2e.client.Message;
@@ -7,7 +9,9 @@ import io.carillon.e2e.client.TestClient;
 import io.carillon.testing.SnSocket;
 import io.carillon.testing.cluster.RunningCluster;
 import io.carillon.testing.cluster.WithClusters;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +24,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @WithClusters
 final class SensorsAcrossNodesIT {
     private static final int MESSAGES = 20;
+    private static final String PERSISTENT_CONNECT = "> 0A 04 00 01 00 3C 'dev1'";
+    private static final byte[] ACCEPTED = {3, 5, 0};
+    private static final byte[] CONGESTION = {3, 5, 1};
 
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
@@ -36,26 +43,19 @@ final class SensorsAcrossNodesIT {
         THREE.cluster().awaitCalm();
         TestClient panel = clients.connect(THREE.node(2));
         panel.publish(Message.retained("s/r", "kept", 1));
+        // Only the shard answers an UNSUBSCRIBE, so by then it has the PUBACK before it.
         SnSocket first =
-                sensor(0)
+                connect(sensor(0), PERSISTENT_CONNECT)
                         .play(
                                 """
-                                > 0A 04 00 01 00 3C 'dev1'    # CONNECT, session kept
-                                < 03 05 00
                                 > 08 12 20 00 01 's/r'
                                 < 08 13 20 {sr} 00 01 00
                                 < 0B 0C 30 {sr} {m} 'kept'    # retained at another node
                                 > 07 0D {sr} {m} 00
-                                > 02 16
-                                < 02 17
+                                > 08 14 00 00 02 's/x'        # UNSUBSCRIBE
+                                < 04 15 00 02
                                 """);
-        SnSocket second =
-                sensor(1)
-                        .play(
-                                """
-                                > 0A 04 00 01 00 3C 'dev1'
-                                < 03 05 00
-                                """);
+        SnSocket second = connect(sensor(1), PERSISTENT_CONNECT);
         first.play("< 02 18"); // there is one of it
         panel.publish(Message.of("s/r", "1", 1));
         second.play(
@@ -64,18 +64,18 @@ final class SensorsAcrossNodesIT {
                 > 07 0B {sr} {sr} 00
                 < 08 0C 20 {sr} {m} '1'
                 > 07 0D {sr} {m} 00
+                > 08 14 00 00 03 's/x'                        # UNSUBSCRIBE
+                < 04 15 00 03
                 > 04 18 00 3C                                 # asleep
                 < 02 18
                 """);
         panel.publish(Message.of("s/r", "2", 1));
         THREE.node(1).process().kill9();
-        sensor(0)
+        // It wakes up, and its node is gone.
+        SnSocket third = sensor(0).play("> 06 16 'dev1'").play("< 02 18");
+        connect(third, PERSISTENT_CONNECT)
                 .play(
                         """
-                        > 06 16 'dev1'                        # awake, and its node is gone
-                        < 02 18
-                        > 0A 04 00 01 00 3C 'dev1'
-                        < 03 05 00
                         < 09 0A {sr} {sr} 's/r'
                         > 07 0B {sr} {sr} 00
                         < 08 0C [2A]0 {sr} {m} '2'
@@ -106,15 +106,25 @@ final class SensorsAcrossNodesIT {
     }
 
     private SnSocket member(int node, String clientId) {
-        return sensor(node)
+        return connect(sensor(node), "> 0A 04 04 01 00 3C '" + clientId + "'")
                 .play(
                         """
-                        > 0A 04 04 01 00 3C '%s'
-                        < 03 05 00
                         > 10 12 20 00 01 '$share/g/sx'
                         < 08 13 20 {sx} 00 01 00              # the id of sx
-                        """
-                                .formatted(clientId));
+                        """);
+    }
+
+    /** Repeats the CONNECT while the gateway reports congestion, as it may during a failover. */
+    private static SnSocket connect(SnSocket sensor, String line) {
+        byte[] connack =
+                await("the gateway is not congested")
+                        .pollInSameThread()
+                        .pollDelay(Duration.ZERO)
+                        .until(
+                                () -> sensor.play(line).receive(),
+                                answer -> !Arrays.equals(answer, CONGESTION));
+        assertArrayEquals(ACCEPTED, connack);
+        return sensor;
     }
 
     private static String next(SnSocket sensor) {

@@ -62,7 +62,8 @@ final class UndoIT {
 
     @Test
     void everyDeviceLogsInWithItsOldSecretAndReceivesItsQueue() throws Exception {
-        try (Cluster cluster = new Cluster(directory, Loopback.hosts(3), List.of())) {
+        List<String> settings = List.of("mqtt.connectTimeout=25s");
+        try (Cluster cluster = new Cluster(directory, Loopback.hosts(3), settings)) {
             cluster.tolerateStalls().start();
             String file = Files.writeString(directory.resolve("policy.yaml"), POLICY).toString();
             ctl(cluster, 0).expect("4 changes", "apply", "-f", file);

@@ -61,7 +61,7 @@ final class UnevenSettingsIT {
             node.awaitOutput("cluster.replicas is 1 on node-1, node-2 and 3 on node-3");
             await(node + " has a copy of each shard")
                     .atMost(ClusterNode.DEADLINE)
-                    .until(() -> node.metric("carillon_shards_held") == SHARDS);
+                    .until(() -> node.metricOrZero("carillon_shards_held") == SHARDS);
         }
     }
 
@@ -76,12 +76,11 @@ final class UnevenSettingsIT {
         Message small = Message.of(topic, "after it", 1);
         // On a busy machine a copy of it takes longer than an election, and leaders change.
         publisher.publishing(large).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
-        publisher.publish(small);
+        publisher.publishing(small).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
         odd.process().kill9();
         cluster.node(1).awaitOutput("node node-3 (" + odd.host().address() + ":5702) is down");
         cluster.awaitReady();
-        TestClient back = clients.open(cluster.node(1), durable);
-        assertTrue(back.connect());
+        TestClient back = clients.resume(cluster.node(1), durable);
         assertTrue(large.equals(back.receive())); // without megabytes in what a failure says
         assertEquals(small, back.receive());
     }

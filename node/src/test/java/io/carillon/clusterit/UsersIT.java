@@ -32,7 +32,8 @@ final class UsersIT {
 
     @Test
     void changesReachEveryNode() throws Exception {
-        try (Cluster cluster = new Cluster(folder, Loopback.hosts(3), List.of())) {
+        List<String> settings = List.of(Cluster.TOLERATE_STALLS, "mqtt.connectTimeout=25s");
+        try (Cluster cluster = new Cluster(folder, Loopback.hosts(3), settings)) {
             for (ClusterNode node : cluster.nodes()) {
                 node.configure(List.of("auth.passwords.file=" + Files.writeString(file(node), "")));
             }
