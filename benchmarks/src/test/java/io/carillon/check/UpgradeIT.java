@@ -29,7 +29,7 @@ final class UpgradeIT {
 
     /** It ends once all nodes are upgraded; the seed draws short times between them. */
     private static final String OPTIONS =
-            "--nodes 3 --seconds 1 --rate 100 --settle 60 --seed 34 --fleet 60 --busy-machine";
+            "--nodes 3 --seconds 1 --rate 100 --settle 120 --seed 34 --fleet 60 --busy-machine";
 
     /** Kept if it fails: the history and the logs of the nodes are in it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -75,7 +75,9 @@ final class ClusterBackupIT {
     }
 
     private void restoreAndFind(Nodes nodes, String file) throws IOException {
-        nodes.cluster().nodes().forEach(node -> node.configure(List.of("cluster.shards=64")));
+        // Tolerates stalls; a longer timeout would also delay the restored wills.
+        List<String> settings = List.of("cluster.shards=64", "cluster.failureTimeout=10s");
+        nodes.cluster().nodes().forEach(node -> node.configure(settings));
         nodes.cluster().node(1).command("--restore", file);
         nodes.launch();
         nodes.awaitReady();

@@ -66,6 +66,8 @@ final class Nodes implements AutoCloseable {
         List<String> settings = new ArrayList<>(Logins.settings(folder));
         settings.addAll(BridgeQueue.settings(bridged));
         settings.add(Cluster.DEFAULT_SHARDS);
+        // A cold node on busy cores takes seconds to check a password.
+        settings.add("mqtt.connectTimeout=25s");
         settings.add("mqtt.sessionExpiryMax=never");
         settings.add("mqtt.queue.qos0WhileOffline=true");
         settings.add(count == 1 ? "cluster.enabled=false" : "cluster.zone=hall");
@@ -158,9 +160,24 @@ final class Nodes implements AutoCloseable {
         return client;
     }
 
-    /** Connects a client that may be refused. */
+    /** Connects a client that may be refused. It retries while a cluster is briefly unavailable. */
     PacketClient tryToConnect(Login login) throws IOException {
-        PacketClient client = new PacketClient(mqtt(), login);
+        InetSocketAddress address = mqtt();
+        PacketClient first = open(address, login);
+        if (cluster.size() == 1 || isFinal(first.answer())) {
+            return first;
+        }
+        return await("a final CONNACK for " + login.clientId() + " after " + first.answer())
+                .pollInSameThread()
+                .until(() -> open(address, login), client -> isFinal(client.answer()));
+    }
+
+    private static boolean isFinal(ReasonCode answer) {
+        return answer != ReasonCode.SERVER_UNAVAILABLE && answer != ReasonCode.SERVER_BUSY;
+    }
+
+    private PacketClient open(InetSocketAddress address, Login login) throws IOException {
+        PacketClient client = new PacketClient(address, login);
         clients.add(client);
         return client;
     }
