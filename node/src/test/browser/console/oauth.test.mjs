@@ -80,6 +80,8 @@ async function signOn(account) {
 }
 
 test('an opaque token is introspected', async () => {
+  // The first fetch of the keys can time out while the node starts. CONNECT is retried, a renewal is not.
+  await (await connect('keys-loaded', 'device')).endAsync();
   await renew(await connect('opaque', 'opaque'), 'device');
   await plant.connect('as-password', { username: 'any', password: await provider.token('pump', 'opaque') });
   await assert.rejects(plant.connect('wrong', { username: 'any', password: 'unknown' }), { code: 0x86 });
@@ -124,6 +126,7 @@ test('a person signs on with the callback at another node', async () => {
   assert.match(readFileSync(plant.nodes[1].log, 'utf8'), /LogIn.*sso:ana@example.org/);
   await tab.reload();
   await press(tab, 'Log out');
+  await tab.getByLabel('Token').waitFor(); // leaving earlier could abort the logout
   await tab.goto(`${url}/?code=unsolicited&state=unknown`);
   await sees(tab, 'this tab did not start the sign-on');
   await assertAccessible(tab);
@@ -146,6 +149,6 @@ test('known keys and local tokens work while the provider is down', async () => 
   const [jwt, opaque] = [await credentials('device'), await credentials('opaque')];
   provider.close();
   await plant.connect('known-key', { properties: jwt });
-  await assert.rejects(plant.connect('uncached', { properties: opaque }), { code: 0x88 });
+  await assert.rejects(plant.connect('uncached', { properties: opaque, retries: 0 }), { code: 0x88 });
   await sees(await plant.open('', { url }), 'admin-token');
 });
