@@ -2,6 +2,7 @@ package io.carillon.dashboards;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.GsonBuilder;
@@ -82,7 +83,11 @@ public final class Drill {
     }
 
     private double sum(String metric) throws IOException {
-        return scrape().entrySet().stream()
+        return sum(scrape(), metric);
+    }
+
+    private static double sum(Map<String, Double> series, String metric) {
+        return series.entrySet().stream()
                 .filter(each -> each.getKey().startsWith("carillon_" + metric + "{"))
                 .mapToDouble(Map.Entry::getValue)
                 .sum();
@@ -91,6 +96,25 @@ public final class Drill {
     /** The present state lasts. Counters rise once, by what happened since the last step. */
     public Drill hold(int minutes) throws IOException {
         Map<String, Double> now = scrape();
+        return extend(minutes, now, now);
+    }
+
+    /** Holds the first scrape with these sums, so that a brief stall is not made to last. */
+    public Drill holdWhen(int minutes, Map<String, Integer> sums) {
+        Map<String, Double> now = new TreeMap<>();
+        await().pollInSameThread()
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(
+                        () -> {
+                            now.clear();
+                            now.putAll(scrape());
+                            sums.forEach(
+                                    (metric, wanted) ->
+                                            assertEquals(
+                                                    wanted.doubleValue(),
+                                                    sum(now, metric),
+                                                    metric));
+                        });
         return extend(minutes, now, now);
     }
 

@@ -25,7 +25,7 @@ final class Prometheus implements AutoCloseable {
     static final String JOB = "carillon";
 
     private static final int PORT = 9090;
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String address = Loopback.host().address() + ":" + PORT;

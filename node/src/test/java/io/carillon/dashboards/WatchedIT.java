@@ -10,6 +10,7 @@ import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Clients;
 import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Message;
+import io.carillon.e2e.client.RefusedException;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.Transport;
 import io.carillon.testing.Carillonctl;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -46,9 +48,13 @@ import org.junit.jupiter.api.io.TempDir;
 @WithClusters
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class WatchedIT {
-    private static final Duration DEADLINE = Duration.ofSeconds(90);
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int HTTP_PORT = 9464;
     private static final int MESSAGES = 70;
+
+    /** CONNACK codes worth another attempt: timed out, server unavailable and server busy. */
+    private static final Set<Integer> TEMPORARY = Set.of(0x80, 0x88, 0x89);
+
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
     private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
@@ -85,37 +91,35 @@ final class WatchedIT {
                                                         new InetSocketAddress(
                                                                 node.host().address(), HTTP_PORT))
                                         .toList());
-        drill.hold(5);
+        drill.holdWhen(5, serving(3));
         for (ClusterNode node : cluster.nodes()) {
             node.terminate();
             // QoS 0 may be dropped while leaders move.
             exchange(cluster.others(node).getFirst(), 1);
             drill.hold(2);
             cluster.start().awaitCalm();
-            drill.hold(1);
+            drill.holdWhen(1, serving(3));
         }
-        drill.hold(40).quiet(54);
+        drill.holdWhen(40, serving(3)).quiet(54);
 
         cluster.node(1).kill();
         cluster.node(2).kill();
         drill.until("cluster_nodes", count -> count == 1)
                 .until("ready", count -> count == 0)
                 .until("peer_up", count -> count == 0);
-        assertEquals(
-                List.of(0.0, 0.0),
-                List.copyOf(cluster.node(0).series("carillon_peer_up").values()));
+        Map<String, Double> peers =
+                await().until(
+                                () -> cluster.node(0).series("carillon_peer_up"),
+                                series -> !series.isEmpty());
+        assertEquals(List.of(0.0, 0.0), List.copyOf(peers.values()));
         drill.hold(80).fired(79, "NoMajority");
 
         cluster.node(1).launch();
         cluster.node(1).awaitReady();
-        drill.until("ready", count -> count == 2)
-                .until("shards_led", count -> count == Cluster.SHARDS)
-                .until("metadata_stale_shards", count -> count == 0)
-                .hold(30)
-                .fired(25, "NodeDown");
+        drill.holdWhen(30, serving(2)).fired(25, "NodeDown");
 
         cluster.start().awaitCalm();
-        drill.hold(3).quiet(3).verify(folder);
+        drill.holdWhen(3, serving(3)).quiet(3).verify(folder);
     }
 
     @Test
@@ -126,8 +130,8 @@ final class WatchedIT {
                         .toList();
         try (Prometheus prometheus =
                 new Prometheus(folder, targets, Project.files(Project.RULES))) {
-            THREE.cluster().awaitCalm(); // else one may not be ready for a moment
-            THREE.cluster().nodes().forEach(node -> exchange(node, 0));
+            Cluster cluster = THREE.cluster();
+            cluster.checkWhileCalm(() -> cluster.nodes().forEach(node -> exchange(node, 0)));
             new Carillonctl(THREE.node(0).adminAddress(), folder)
                     .expect("", "cluster", "backup", folder.resolve("backup").toString());
             borrow(THREE.cluster().node(0));
@@ -136,6 +140,17 @@ final class WatchedIT {
             everyNameIsDocumented(names);
             alertsAskForWhatIsThere(prometheus, names);
         }
+    }
+
+    /** The sums of gauges while that many nodes reach each other and lead all shards. */
+    private static Map<String, Integer> serving(int nodes) {
+        return Map.ofEntries(
+                Map.entry("ready", nodes),
+                Map.entry("cluster_nodes", nodes * nodes),
+                Map.entry("peer_up", nodes * (nodes - 1)),
+                Map.entry("shard_leader", Cluster.SHARDS),
+                Map.entry("cluster_shards_without_quorum", 0),
+                Map.entry("metadata_stale_shards", 0));
     }
 
     /** Clients of all kinds at one node: each histogram gets something to count. */
@@ -177,7 +192,14 @@ final class WatchedIT {
                         node.mqtt().getHostString(),
                         node.mqtt().getPort(),
                         Optional.empty());
-        return clients.connect(ClientKind.HIVEMQ_5, endpoint, options);
+        return await("the node accepts connections")
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(
+                        e ->
+                                e instanceof RefusedException refused
+                                        && TEMPORARY.contains(refused.code()))
+                .until(() -> clients.connect(ClientKind.HIVEMQ_5, endpoint, options), _ -> true);
     }
 
     private static void dashboardsShowSomething(Prometheus prometheus) {
@@ -206,7 +228,7 @@ final class WatchedIT {
     /** True if a query has a number for its table, or lines with the labels of its legend. */
     private static boolean draws(Prometheus prometheus, Source target)
             throws IOException, InterruptedException {
-        String query = Prometheus.interpolate(target.text("expr"), "1m");
+        String query = Prometheus.interpolate(target.text("expr"), "5m");
         if (target.has("instant")) {
             return prometheus.query(query).stream().anyMatch(Double::isFinite);
         }

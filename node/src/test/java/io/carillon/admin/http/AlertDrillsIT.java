@@ -96,7 +96,9 @@ final class AlertDrillsIT extends AccessFixture {
                 });
         webhook.start();
         try {
-            start("auth.http.url=http://127.0.0.1:" + webhook.getAddress().getPort());
+            start(
+                    "auth.http.url=http://127.0.0.1:" + webhook.getAddress().getPort(),
+                    "auth.http.timeout=9s");
             drill.hold(6).quiet(6);
             assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("ann", "secret"));
             drill.hold(20).fired(14, "IdentityProviderDown");
@@ -163,7 +165,8 @@ final class AlertDrillsIT extends AccessFixture {
             worker.connect(mqtt());
             worker.subscribe("$share/q/jobs", QoS.AT_LEAST_ONCE);
             receive(worker, 2);
-            drill.until("work_queue_messages", count -> count == 0);
+            drill.until("work_queue_messages", count -> count == 0)
+                    .until("work_queue_oldest_age_seconds", age -> age == 0);
         }
         drill.hold(55).fired(55, "QueueReserveInUse").hold(10).quiet(3).verify(folder);
     }
@@ -215,6 +218,8 @@ final class AlertDrillsIT extends AccessFixture {
                     .fired(7, "SinkDown", "MessagesRefused");
             status.set(400);
             drill.until("sink_dead_letter_queue_messages", count -> count == 1)
+                    .until("sink_dead_letters_total", count -> count > 0)
+                    .until("sink_oldest_age_seconds", age -> age == 0)
                     .until("sink_failing_queues", count -> count == 0)
                     .hold(55)
                     .fired(45, "SinkMissesMessages", "SinkHasDeadLetters");
