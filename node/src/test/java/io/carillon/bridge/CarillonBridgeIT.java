@@ -26,7 +26,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +82,6 @@ final class CarillonBridgeIT {
 
     private static void awaitConnected(BrokerProcess broker) {
         Awaitility.await("the bridge is connected")
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> metric(broker, "carillon_bridge_connected", "") == 1);
     }
 
@@ -171,10 +169,12 @@ final class CarillonBridgeIT {
             awaitConnected(two);
             client(one).publish(Message.of("a/b", "1", 1));
             Awaitility.await("the message is known again")
-                    .atMost(Duration.ofSeconds(10))
                     .until(() -> metric(one, "carillon_bridge_loops_total", "out") == 1);
-            assertEquals(1, metric(one, "carillon_bridge_messages_total", "out"));
-            assertEquals(1, metric(two, "carillon_bridge_messages_total", "out"));
+            for (BrokerProcess each : List.of(one, two)) {
+                Awaitility.await("the acknowledgement is counted")
+                        .until(() -> metric(each, "carillon_bridge_messages_total", "out") > 0);
+                assertEquals(1, metric(each, "carillon_bridge_messages_total", "out"));
+            }
         }
     }
 
@@ -214,7 +214,6 @@ final class CarillonBridgeIT {
                         other.connect(far.address()); // takes its place there
                     }
                     Awaitility.await("the bridge has lost it")
-                            .atMost(Duration.ofSeconds(10))
                             .until(
                                     () ->
                                             metric(near, "carillon_bridge_failures_total", "")

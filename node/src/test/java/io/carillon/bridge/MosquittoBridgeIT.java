@@ -24,7 +24,6 @@ import io.carillon.testing.WithOwnNodes;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,7 +80,6 @@ final class MosquittoBridgeIT {
         TestClient watcher = client(endpoint(broker));
         watcher.subscribe(STATE, 1);
         Awaitility.await("the bridge has state " + state)
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> watcher.receive().payload().equals(state));
         watcher.disconnect();
     }
@@ -219,7 +217,6 @@ final class MosquittoBridgeIT {
                                 "bridges.plant.userName=plant-7",
                                 "bridges.plant.passwordFile=" + password)) {
             Awaitility.await("a line in the log")
-                    .atMost(Duration.ofSeconds(20))
                     .until(() -> broker.output().contains("rejected the bridge"));
             assertTrue(broker.output().contains("check bridges.plant.userName"), broker.output());
             publish(broker, 0, 10);
@@ -278,7 +275,9 @@ final class MosquittoBridgeIT {
 
                 String admin = "127.0.0.1:" + broker.adminAddress().orElseThrow().getPort();
                 Carillonctl ctl = new Carillonctl(admin, folder);
-                ctl.expect("^headquarters .* connected .* 1 +1 +0", "bridge", "list");
+                // A message counts once it is acknowledged, which may be after its delivery.
+                String row = "^headquarters .* connected .* 1 +1 +0";
+                Awaitility.await().untilAsserted(() -> ctl.expect(row, "bridge", "list"));
                 String session = "$bridge/headquarters";
                 ctl.expect("measured/#, which matches", explain(session, "measured/heat"));
                 ctl.expect(7, "does not match other", explain(session, "other"));

@@ -188,8 +188,7 @@ public final class PostgresServer implements AutoCloseable {
     void crash() throws IOException {
         server.close();
         Files.deleteIfExists(folder.resolve("data/postmaster.pid"));
-        server.start();
-        server.awaitReady(() -> connect("iot").close());
+        server.startUntilReady(() -> connect("iot").close());
     }
 
     @Override

@@ -52,6 +52,20 @@ final class Server implements AutoCloseable {
                 .untilAsserted(check);
     }
 
+    /** Starts it until the check passes: it may exit while its killed children still exist. */
+    void startUntilReady(ThrowingRunnable check) {
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> {
+                            if (!process.isAlive()) {
+                                start();
+                            }
+                            check.run();
+                        });
+    }
+
     void start() {
         process = launch(command, log);
     }
