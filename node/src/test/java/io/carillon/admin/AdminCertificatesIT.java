@@ -89,7 +89,8 @@ final class AdminCertificatesIT {
                 "CARILLONCTL_SERVER_CERTIFICATE=" + folder.resolve(file),
                 BrokerProcess.LAUNCHER.resolveSibling("carillonctl").toString(),
                 "node",
-                "list");
+                "list",
+                Carillonctl.LONG_TIMEOUT);
     }
 
     @Test

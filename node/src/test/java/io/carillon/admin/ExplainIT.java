@@ -1,6 +1,7 @@
 package io.carillon.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +18,7 @@ import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceBlockingStub;
 import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
+import io.carillon.api.v1.GetClientRequest;
 import io.carillon.api.v1.Step;
 import io.carillon.api.v1.Step.Outcome;
 import io.carillon.api.v1.TopFrame;
@@ -176,7 +178,7 @@ final class ExplainIT {
         Explanation explanation = explain("worker-1", "jobs/1", "");
         assertTrue(explanation.getArrives());
         assertChanges(explanation, "shared-group", "with another client: each message goes to one");
-        second.disconnect();
+        goOffline(second);
         assertStops(explain("worker-2", "jobs/1", ""), "shared-group", "go to connected members");
     }
 
@@ -216,7 +218,7 @@ final class ExplainIT {
     void itsQueueIsFull() throws Exception {
         Mqtt5BlockingClient sleeper = durable("sleeper");
         sleeper.subscribeWith().topicFilter("night/#").qos(MqttQos.AT_LEAST_ONCE).send();
-        sleeper.disconnect();
+        goOffline(sleeper);
         assertChanges(
                 explain("sleeper", "night/1", ""),
                 "connection",
@@ -238,7 +240,7 @@ final class ExplainIT {
     void itIsAwayAndQos0DoesNotWait() throws Exception {
         Mqtt5BlockingClient away = durable("away");
         away.subscribeWith().topicFilter("away/#").qos(MqttQos.AT_LEAST_ONCE).send();
-        away.disconnect();
+        goOffline(away);
         publish("away/1", MqttQos.AT_MOST_ONCE, 10);
         // Behind the one before, which nobody acknowledges.
         publish("away/2", MqttQos.AT_LEAST_ONCE, 10);
@@ -262,7 +264,7 @@ final class ExplainIT {
                         .setTopic("late/1")
                         .setExpiry(Duration.newBuilder().setSeconds(5));
         assertEquals(Outcome.PASSES, step(explain(request), "expiry").getOutcome());
-        late.disconnect();
+        goOffline(late);
         assertChanges(explain(request), "expiry", "unless late receives it within 5 s");
     }
 
@@ -434,6 +436,14 @@ final class ExplainIT {
         Mqtt5BlockingClient client = client(clientId);
         client.connectWith().sessionExpiryInterval(3_600).send();
         return client;
+    }
+
+    /** The shard learns of a disconnect after the client has closed. */
+    private static void goOffline(Mqtt5BlockingClient client) {
+        String id = client.getConfig().getClientIdentifier().orElseThrow().toString();
+        GetClientRequest request = GetClientRequest.newBuilder().setClientId(id).build();
+        client.disconnect();
+        await().until(() -> admin.clients().getClient(request).getSession().hasAwaySince());
     }
 
     private void publish(String topic, MqttQos qos, int bytes) {

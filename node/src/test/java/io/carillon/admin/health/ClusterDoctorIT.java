@@ -11,6 +11,7 @@ import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.e2e.client.Transport;
 import io.carillon.testing.Carillonctl;
+import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.RunningCluster;
 import io.carillon.testing.cluster.WithClusters;
@@ -28,7 +29,11 @@ final class ClusterDoctorIT {
     @RegisterExtension
     static final RunningCluster THREE =
             RunningCluster.onLoopback(
-                    3, "cluster.shards=3", "canary.enabled=true", "canary.interval=100ms");
+                    3,
+                    Cluster.TOLERATE_STALLS,
+                    "cluster.shards=3",
+                    "canary.enabled=true",
+                    "canary.interval=100ms");
 
     private static final String TIMED = "carillon_delivery_seconds_count";
     private static final String LATENCY = "carillon_delivery_seconds_sum";
@@ -52,7 +57,8 @@ final class ClusterDoctorIT {
         assertAStallCounts(publisher, first, nodes.get(2));
 
         Carillonctl ctl = new Carillonctl(first.adminAddress(), home);
-        ctl.expect("DefaultAllow \\(\\S+, \\S+, \\S+\\)", "doctor", "--fail-on=never");
+        String onAllNodes = "DefaultAllow \\(\\S+, \\S+, \\S+\\)";
+        await().untilAsserted(() -> ctl.expect(onAllNodes, "doctor", "--fail-on=never"));
         nodes.get(1).kill();
         await().untilAsserted(() -> ctl.expect("CarillonNodeDown", "cluster", "status"));
         nodes.get(2).kill();

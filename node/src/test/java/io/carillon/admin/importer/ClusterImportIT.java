@@ -22,6 +22,7 @@ final class ClusterImportIT {
     @Test
     void allStateComesOver() throws IOException {
         MosquittoState state = MosquittoState.write(source);
+        THREE.cluster().awaitCalm(); // a leader handover may repeat deliveries
         InetSocketAddress admin = THREE.cluster().nodes().getFirst().address("admin");
         Carillonctl ctl = new Carillonctl(admin.getHostString() + ":" + admin.getPort(), source);
 
