@@ -129,6 +129,8 @@ final class PropertiesIT {
         absent.subscribe(topic, 1);
         absent.disconnect();
         TestClient publisher = connect(kind);
+        // A message that is already in flight does not expire.
+        broker.awaitDisconnected(away.clientId());
         publisher.publish(Message.of(topic, "old", 1).with(Properties.expiringAfter(1)));
         publisher.publish(Message.retained(topic, "old", 1).with(Properties.expiringAfter(1)));
         publisher.publish(Message.of(topic, "lasting", 1).with(Properties.expiringAfter(500)));

@@ -135,6 +135,7 @@ final class SessionIT {
         TestClient first = clients.connect(kind, broker.tcp(), durable().withExpiry(1));
         first.subscribe(topic, 1);
         first.disconnect();
+        broker.awaitDisconnected(clientId);
         BrokerClock.awaitSeconds(broker, 3);
         assertFalse(clients.open(kind, broker.tcp(), durable()).connect());
     }

@@ -111,6 +111,7 @@ final class WillIT {
         TestClient watcher = watcher();
         ClientOptions options = transientSession().withWill(Message.of(topic, "never", 1));
         clients.connect(kind, broker.tcp(), options).disconnect();
+        broker.awaitDisconnected(clientId);
         TestClient next = clients.connect(kind, link.endpoint(), transientSession());
         next.subscribe(topic + "/self", 1);
         link.cut();

@@ -1,18 +1,25 @@
 package io.carillon.e2e.broker;
 
+import static org.awaitility.Awaitility.await;
+
+import io.carillon.api.v1.Client;
+import io.carillon.api.v1.ListClientsRequest;
 import io.carillon.e2e.client.ClientTls;
 import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Transport;
+import io.carillon.testing.AdminCalls;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
 import io.carillon.testing.cluster.OneAtATime;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,6 +102,31 @@ public final class Broker implements OneAtATime.Large {
     /** Each time the next node. */
     public ClusterNode node() {
         return nodes.get(Math.floorMod(turn.getAndIncrement(), nodes.size()));
+    }
+
+    /**
+     * Waits until the client's shard has applied its DISCONNECT. Libraries return earlier, so the
+     * packets of another connection could overtake it.
+     */
+    public void awaitDisconnected(String clientId) {
+        ListClientsRequest request = ListClientsRequest.newBuilder().setClientId(clientId).build();
+        try (AdminCalls admin = AdminCalls.of(nodes.getFirst())) {
+            await(clientId + " is disconnected")
+                    .pollDelay(Duration.ZERO)
+                    .ignoreException(StatusRuntimeException.class)
+                    .until(
+                            () -> admin.clients().listClients(request),
+                            found ->
+                                    found.getMissingShardsCount() == 0
+                                            && found.getClientsList().stream()
+                                                    .allMatch(Broker::isDisconnected));
+        }
+    }
+
+    private static boolean isDisconnected(Client client) {
+        return !client.hasConnection()
+                && !client.hasWill()
+                && (!client.hasSession() || client.getSession().hasAwaySince());
     }
 
     public Path authorityFile() {

@@ -25,7 +25,7 @@ public final class BrokerClock {
             client.publish(
                     Message.retained(topic, "started", 1)
                             .with(Properties.expiringAfter(EXPIRY_SECONDS)));
-            await().atMost(Within.SECONDS, TimeUnit.SECONDS)
+            await().atMost(seconds + Within.SECONDS, TimeUnit.SECONDS)
                     .until(() -> elapsedSeconds(client, topic) >= seconds);
         }
     }
