@@ -10,11 +10,17 @@ import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.LossyLink;
+import io.carillon.testing.RawConnection;
 import io.carillon.testing.SnDevice;
 import io.carillon.testing.SnSocket;
 import io.carillon.testing.WithOwnNodes;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -102,15 +108,18 @@ final class SensorsIT {
             Mqtt5BlockingClient panel = panel(broker);
             publish(panel, "a/b", "1");
             publish(panel, "a/b", "2");
+            // A persistent session, because the will's delay can be shorter than the restart.
+            try (RawConnection watcher = new RawConnection(broker.address(), MqttVersion.V5)) {
+                watcher.connect("watcher");
+                watcher.subscribe("will/#", QoS.AT_LEAST_ONCE);
+                watcher.disconnect();
+            }
             broker.kill9();
             try (BrokerProcess again = broker.relaunch().awaitReady();
                     SnSocket device = new SnSocket(again.address("sensors"))) {
-                Mqtt5BlockingClient watcher = panel(again);
-                try (var received = watcher.publishes(MqttGlobalPublishFilter.ALL)) {
-                    watcher.subscribeWith().topicFilter("will/#").send();
-                    assertEquals(
-                            "will/d2 gone",
-                            text(received.receive(WAIT_SECONDS, TimeUnit.SECONDS).orElseThrow()));
+                try (RawConnection watcher = new RawConnection(again.address(), MqttVersion.V5)) {
+                    assertTrue(watcher.connect("watcher"));
+                    assertEquals("will/d2 gone", next(watcher));
                     device.play(
                             """
                             > 06 16 'dev1'                    # PINGREQ
@@ -130,9 +139,7 @@ final class SensorsIT {
                             > 06 09 'gone'
                             < 03 05 00
                             """);
-                    assertEquals(
-                            "will/d3 gone",
-                            text(received.receive(WAIT_SECONDS, TimeUnit.SECONDS).orElseThrow()));
+                    assertEquals("will/d3 gone", next(watcher));
                 }
                 assertEquals(0, again.terminate());
             }
@@ -211,6 +218,11 @@ final class SensorsIT {
                 .qos(MqttQos.EXACTLY_ONCE)
                 .payload(text.getBytes(UTF_8))
                 .send();
+    }
+
+    private static String next(RawConnection subscriber) throws IOException {
+        Message message = subscriber.expect(Publish.class).message();
+        return message.topic().name() + " " + new String(message.payload(), UTF_8);
     }
 
     private static String text(Mqtt5Publish publish) {
