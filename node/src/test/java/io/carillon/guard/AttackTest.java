@@ -81,17 +81,20 @@ final class AttackTest {
     private void assertTimedOut(GuardedNode node, String listener, byte[] start) throws Exception {
         try (RawConnection client = node.connect("harmless")) {
             attack(node.address(listener), ATTACKERS, start);
+            // There is also just one connection before the node has accepted the others.
             await().until(
                             () -> {
                                 assertServed(client);
-                                return node.metric("carillon_connections") == 1;
+                                return timeouts(node) >= ATTACKERS
+                                        && node.metric("carillon_connections") == 1;
                             });
-            double counted =
-                    node.metric("carillon_connects_total{outcome=\"timeout\"}")
-                            + node.metric("carillon_tls_failures_total");
-            // Both take as long: on a busy machine one connection can run into both.
-            assertTrue(counted >= ATTACKERS, counted + " were counted");
         }
+    }
+
+    /** Both timeouts take as long: on a busy machine one connection can run into both. */
+    private static double timeouts(GuardedNode node) throws Exception {
+        return node.metric("carillon_connects_total{outcome=\"timeout\"}")
+                + node.metric("carillon_tls_failures_total");
     }
 
     @Test
@@ -152,7 +155,8 @@ final class AttackTest {
                                 for (Socket each : attackers) {
                                     drip(each);
                                 }
-                                return node.metric("carillon_connections") == 1;
+                                return timeouts(node) >= ATTACKERS
+                                        && node.metric("carillon_connections") == 1;
                             });
             assertEquals(ATTACKERS, node.metric("carillon_connects_total{outcome=\"timeout\"}"));
         }

@@ -97,7 +97,9 @@ final class TokenLoginTest {
     @Test
     void theConnectionEndsWithTheToken() throws Exception {
         CompletableFuture<Throwable> end = new CompletableFuture<>();
-        Date soon = Date.from(Instant.now().plusSeconds(2));
+        // The first login waits for the keys, which can take longer than the token lasts.
+        assertEquals(SUCCESS, connectWith(issuer.token("ann")));
+        Date soon = Date.from(Instant.now().plusSeconds(5));
         String token = issuer.sign(TokenIssuer.claims("ann").expirationTime(soon));
         node.client("c", null)
                 .simpleAuth(password("jwt", token))

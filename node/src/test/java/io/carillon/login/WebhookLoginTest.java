@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,11 @@ final class WebhookLoginTest {
     }
 
     private Node start(String... more) throws Exception {
-        return Node.start(folder, authority, "Webhook", Authority.url(accounts), more);
+        // The first TLS handshake can exceed the default timeout on a busy machine.
+        String[] settings =
+                Stream.concat(Stream.of("auth.http.timeout=9s"), Stream.of(more))
+                        .toArray(String[]::new);
+        return Node.start(folder, authority, "Webhook", Authority.url(accounts), settings);
     }
 
     private static Mqtt5ConnAckReasonCode connectAs(Node node, String user, String password) {

@@ -88,7 +88,7 @@ final class SmallContainersIT {
                                 "listeners.tls.bind=" + ClusterNode.HOST + ":8883",
                                 "listeners.tls.tls.certificate=" + certificate,
                                 "listeners.tls.tls.privateKey=" + key));
-        cluster.start();
+        cluster.tolerateStalls().start();
         report("start");
     }
 

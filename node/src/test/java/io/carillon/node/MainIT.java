@@ -68,7 +68,13 @@ final class MainIT {
         try (BrokerProcess node = BrokerProcess.start(data(), WEBSOCKET, "node.shutdownDelay=5s")) {
             InetSocketAddress http = node.address("http");
             URI ready = URI.create("http://127.0.0.1:" + http.getPort() + "/health/ready");
-            CompletableFuture<Integer> end = CompletableFuture.supplyAsync(node::terminate);
+            // The first request and the first CONNECT are slow, and must not use up the delay.
+            await("it is ready").until(() -> status(ready) == HttpURLConnection.HTTP_OK);
+            try (RawClient early = RawClient.ofOneConnection("early", MqttVersion.V5)) {
+                early.connect(node.address());
+            }
+            CompletableFuture<Integer> end =
+                    CompletableFuture.supplyAsync(node::terminate, Thread::startVirtualThread);
             await("it says that it stops")
                     .until(() -> status(ready) == HttpURLConnection.HTTP_UNAVAILABLE);
             try (RawClient late = RawClient.ofOneConnection("late", MqttVersion.V5)) {

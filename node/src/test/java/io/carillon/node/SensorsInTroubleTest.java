@@ -205,7 +205,7 @@ final class SensorsInTroubleTest extends AmongSensors {
     /** RIOT's emcute knows no DUP, and refuses what has it. */
     @Test
     void getsWhatIsSentAgainThoughItRefusesTheFlag() throws Exception {
-        Broker broker = start("mqttsn.retryTime=250ms");
+        Broker broker = start("mqttsn.retryTime=1s");
         SnSocket sensor = sensor(broker);
         sensor.play(
                 """

@@ -139,9 +139,10 @@ final class ReplyTest {
 
     @Test
     void aDeadlineEndsTheMethod() throws InterruptedException {
+        explain(""); // connects, so that the call starts before its deadline
         Iterator<TopFrame> frames =
                 DiagnosisServiceGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(500, TimeUnit.MILLISECONDS)
+                        .withDeadlineAfter(2, TimeUnit.SECONDS)
                         .top(TopRequest.getDefaultInstance());
         StatusRuntimeException error =
                 assertThrows(

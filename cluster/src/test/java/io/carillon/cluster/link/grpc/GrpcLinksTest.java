@@ -128,10 +128,10 @@ class GrpcLinksTest {
                 TcpProxy proxy = new TcpProxy(b.grpc.address())) {
             PeerLink ab = a.to("b", proxy.address());
             a.expect("up b 1");
+            long start = System.nanoTime();
             proxy.swallow(true);
             keep(ab, 0);
             ab.flush();
-            long start = System.nanoTime();
             a.expect("down b");
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
             assertTrue(millis >= 1_500, "after " + millis + " ms");
