@@ -10,5 +10,9 @@ public final class AwaitDefaults implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+        if (context.getRequiredTestClass().getName().endsWith("IT")) {
+            // These classes run concurrently, so the failed thread may belong to another one.
+            Awaitility.doNotCatchUncaughtExceptionsByDefault();
+        }
     }
 }
