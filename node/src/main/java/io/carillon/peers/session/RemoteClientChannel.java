@@ -29,6 +29,9 @@ final class RemoteClientChannel implements ClientChannel {
     private final long number;
     private final String clientId;
 
+    /** 0 for a connection that has reattached. */
+    private final long caller;
+
     /** What was sent, and has not been given to the peer's link yet. */
     private final AtomicLong underWay = new AtomicLong();
 
@@ -49,13 +52,15 @@ final class RemoteClientChannel implements ClientChannel {
             Shards shards,
             NodeId node,
             long number,
-            String clientId) {
+            String clientId,
+            long caller) {
         this.remoteClients = remoteClients;
         this.loop = loop;
         this.shards = shards;
         this.node = node;
         this.number = number;
         this.clientId = clientId;
+        this.caller = caller;
     }
 
     NodeId node() {
@@ -68,6 +73,12 @@ final class RemoteClientChannel implements ClientChannel {
 
     String clientId() {
         return clientId;
+    }
+
+    @Override
+    @AnyThread
+    public boolean hasCaller(long other) {
+        return other != 0 && other == caller;
     }
 
     @Override

@@ -98,7 +98,8 @@ final class RemoteClients {
     }
 
     private void attach(NodeId from, Attach attach) {
-        RemoteClientChannel channel = add(from, attach.connection(), attach.clientId());
+        RemoteClientChannel channel =
+                add(from, attach.connection(), attach.clientId(), attach.caller());
         shards.attach(
                 new AttachRequest(
                         attach.clientId(),
@@ -113,7 +114,7 @@ final class RemoteClients {
     }
 
     private void reattach(NodeId from, Reattach reattach) {
-        RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId());
+        RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId(), 0);
         channel.attachment = reattach.attachment();
         vanished.reattached(AttachmentKey.of(channel));
         shards.reattach(
@@ -128,9 +129,9 @@ final class RemoteClients {
                         reattach.address()));
     }
 
-    private RemoteClientChannel add(NodeId from, long number, String clientId) {
+    private RemoteClientChannel add(NodeId from, long number, String clientId, long caller) {
         RemoteClientChannel channel =
-                new RemoteClientChannel(this, loop, shards, from, number, clientId);
+                new RemoteClientChannel(this, loop, shards, from, number, clientId, caller);
         byNode.computeIfAbsent(from, _ -> new HashMap<>()).put(number, channel);
         return channel;
     }

@@ -48,6 +48,11 @@ public interface ClientChannel {
         return false;
     }
 
+    /** True if this is a remote connection that attached with that {@code caller}. Any thread. */
+    default boolean hasCaller(long caller) {
+        return false;
+    }
+
     /** False if the connection is known to be closed. Any thread. */
     default boolean isOpen() {
         return true;

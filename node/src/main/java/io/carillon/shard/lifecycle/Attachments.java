@@ -105,12 +105,18 @@ public final class Attachments {
             return;
         }
         boolean present = resumed && !isUnheardOf(client, own != null);
-        if (client != null && own != null) {
+        if (client != null && (own != null || isTransientRetry(client, request))) {
             announcedAnew(client);
         } else if (client != null) {
             takeOver(client, resumed);
         }
         begin(request, present, durable, stored);
+    }
+
+    /** A connection without a row has missed the response; it must not wait for its own end. */
+    private static boolean isTransientRetry(Client client, AttachRequest request) {
+        ClientChannel former = client.channel;
+        return client.row() == null && former != null && former.hasCaller(request.caller());
     }
 
     /** A number for a connection that has no client ID of its own. */
