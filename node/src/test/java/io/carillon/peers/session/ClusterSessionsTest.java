@@ -420,6 +420,36 @@ class ClusterSessionsTest {
     }
 
     @Test
+    void aTransientConnectIsAcceptedAfterTheLinkRejectedItsResponse() {
+        first.refuses = true;
+        TestConnection client = TestConnection.ask(second, "c", Options.TRANSIENT);
+        cluster.run();
+        first.refuses = false;
+        assertAcceptedOnRetry(client);
+    }
+
+    @Test
+    void aTransientConnectIsAcceptedAfterItsResponseWasLost() {
+        TestConnection client = TestConnection.ask(second, "c", Options.TRANSIENT);
+        second.cluster.runUntilIdle();
+        assertTrue(second.deliver(first));
+        first.cluster.runUntilIdle();
+        first.shardLoop.runUntilIdle();
+        first.cluster.runUntilIdle();
+        first.forget(second);
+        second.cluster.execute(() -> second.sessions.lost(first.id).run());
+        assertAcceptedOnRetry(client);
+    }
+
+    private void assertAcceptedOnRetry(TestConnection client) {
+        assertFalse(client.isIn());
+        cluster.advanceMillis(1_000);
+        assertTrue(client.isIn());
+        connect(third, client.id, Options.TRANSIENT);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, client.closed);
+    }
+
+    @Test
     void aClientThatTakesNoMoreStopsItsLeader() {
         TestConnection client = connect(second, "c", Options.DURABLE.window(1));
         client.subscribe(1, "t/#");
