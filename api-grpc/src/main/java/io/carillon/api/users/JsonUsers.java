@@ -43,7 +43,11 @@ final class JsonUsers {
             throws Refused {
         try (JsonReader whole = reader(text);
                 JsonReader in = reader(text)) {
-            whole.skipValue();
+            whole.beginArray();
+            while (whole.hasNext()) {
+                var _ = JsonParser.parseReader(whole); // skipValue accepts control characters
+            }
+            whole.endArray();
             var _ = whole.peek(); // rejects trailing text
             in.beginArray();
             for (long number = 1; in.hasNext(); number++) {
