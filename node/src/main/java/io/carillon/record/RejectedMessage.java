@@ -42,7 +42,7 @@ public record RejectedMessage(Message message, long rejectedMillis, String reaso
         if (stamp == null || (ofWorkQueue && stamp.user() == null)) {
             return new RejectedMessage(stored, 0, "(not recorded)", Origin.WORK_QUEUE);
         }
-        Origin origin = Origin.SINK;
+        Origin origin = ofWorkQueue ? Origin.WORK_QUEUE : Origin.SINK;
         for (Origin each : Origin.values()) {
             origin = Objects.equals(each.stored, stamp.user()) ? each : origin;
         }

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,14 @@ class RejectedMessageFuzzTest {
         RejectedMessage again = decode(letter.encode());
         assertEquals(letter.message(), again.message());
         assertEquals(letter.origin(), again.origin());
+    }
+
+    @Test
+    void anUnknownOriginDefaultsToTheWorkQueue() {
+        Message job = message(new byte[] {1, 1});
+        assertEquals(
+                new RejectedMessage(job, 5, "bad", RejectedMessage.Origin.WORK_QUEUE),
+                decode(new Stamp(5, "bad", "unknown").onExpiring(job)));
     }
 
     private static Message message(byte[] properties) {
