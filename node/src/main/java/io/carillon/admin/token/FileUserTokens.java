@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class FileUserTokens implements ApiTokens, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
 
-    private enum State {
+    enum State {
         PRESENT("PRESENT"),
         REMOVED("REMOVED"),
         REPLACED("REPLACED");
@@ -62,7 +63,7 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
      * @param binding a digest of the token's secret and user name
      * @param password a digest of the user's hashes
      */
-    private record Owner(String binding, String password, State state) {}
+    record Owner(String binding, String password, State state) {}
 
     private final ApiTokens tokens;
     private final MetadataStore store;
@@ -81,20 +82,26 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
         this.file = file;
         path = dataDir.resolve("password-file-tokens");
         if (Files.exists(path)) {
-            for (String line : TextFile.read(path).lines().toList()) {
-                if (!line.matches("(\\S+ ){3}(PRESENT|REMOVED|REPLACED)")) {
-                    throw new IOException(
-                            path
-                                    + " is corrupt; delete it, and revoke the tokens of removed users");
-                }
-                String[] fields = line.split(" ", -1);
-                owners.put(fields[0], new Owner(fields[1], fields[2], State.parse(fields[3])));
-            }
+            owners.putAll(parse(path, TextFile.read(path)));
         }
         saved = Map.copyOf(owners);
         file.listen(() -> observe(store.local(StoredTokens.TABLE).keySet()));
         store.watch(StoredTokens.TABLE, this::observe);
         var _ = store.caughtUp().thenRun(() -> observe(owners.keySet()));
+    }
+
+    /** The owners by token name. The path only names the file in an error. */
+    static Map<String, Owner> parse(Path path, String text) throws IOException {
+        Map<String, Owner> parsed = new HashMap<>();
+        for (String line : text.lines().toList()) {
+            if (!line.matches("(\\S+ ){3}(PRESENT|REMOVED|REPLACED)")) {
+                throw new IOException(
+                        path + " is corrupt; delete it, and revoke the tokens of removed users");
+            }
+            String[] fields = line.split(" ", -1);
+            parsed.put(fields[0], new Owner(fields[1], fields[2], State.parse(fields[3])));
+        }
+        return parsed;
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ public record JobReport(Kind kind, int packetId, String detail) {
 
     /** The user property with which a worker postpones a job. */
     public static final String RETRY_AFTER = "retry-after";
+
+    private static final Pattern SECONDS = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+    private static final long DELAY_MILLIS_MAX = 86_400_000;
 
     /** The names are sent between nodes. */
     public enum Kind {
@@ -100,6 +105,15 @@ public record JobReport(Kind kind, int packetId, String detail) {
         return delay == null
                 ? new JobReport(Kind.SKIPPED, id, "")
                 : new JobReport(Kind.LATER, id, delay);
+    }
+
+    /** The delay in a {@code retry-after}, at most a day; empty unless it is in seconds. */
+    public static OptionalLong delayMillis(String retryAfter) {
+        if (!SECONDS.matcher(retryAfter).matches()) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(
+                Math.min(DELAY_MILLIS_MAX, Math.round(1_000 * Double.parseDouble(retryAfter))));
     }
 
     public static @Nullable String retryAfter(Puback ack) {

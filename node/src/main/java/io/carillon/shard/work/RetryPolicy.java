@@ -2,13 +2,11 @@ package io.carillon.shard.work;
 
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.record.JobFailures;
-import java.util.regex.Pattern;
+import io.carillon.shard.api.JobReport;
 
 /** Decides whether and when a failed job is delivered again. */
 record RetryPolicy(WorkQueueConfig config, long nowMillis, boolean otherWorkers) {
-    private static final Pattern SECONDS = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
     private static final long LATER_MILLIS = 1_000;
-    private static final long LATER_MILLIS_MAX = 86_400_000;
 
     /** Otherwise workers that are killed together use up a good job's deliveries, one each. */
     private static final long REPEATED_CRASH_PAUSE_MILLIS = 500;
@@ -25,11 +23,8 @@ record RetryPolicy(WorkQueueConfig config, long nowMillis, boolean otherWorkers)
         }
         long first = config.retry().delayMillis();
         long delay =
-                SECONDS.matcher(retryAfter).matches()
-                        ? Math.min(
-                                LATER_MILLIS_MAX,
-                                Math.round(1_000 * Double.parseDouble(retryAfter)))
-                        : backoff(job, first == 0 ? LATER_MILLIS : first);
+                JobReport.delayMillis(retryAfter)
+                        .orElse(backoff(job, first == 0 ? LATER_MILLIS : first));
         return retry(job, delay, false);
     }
 

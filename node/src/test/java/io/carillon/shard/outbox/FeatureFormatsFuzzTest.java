@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.budget.BudgetReport;
@@ -22,6 +23,7 @@ import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
 import io.carillon.record.Principal;
 import io.carillon.record.QueueGap;
+import io.carillon.shard.api.JobReport;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
 import java.util.List;
@@ -37,6 +39,8 @@ class FeatureFormatsFuzzTest {
                 "$delayed/15/a/b".getBytes(UTF_8),
                 "$delayed/99999999999/$".getBytes(UTF_8),
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
+                "1.5".getBytes(UTF_8),
+                "999999999999999999.9".getBytes(UTF_8),
                 new LoanRow("c", 5).encode(),
                 new QueueGap(1, 2, 3).encode(),
                 new JobFailures(1, 2, true, "why").encode(),
@@ -87,6 +91,8 @@ class FeatureFormatsFuzzTest {
     }
 
     private static void text(String text) {
+        long delay = JobReport.delayMillis(text).orElse(0);
+        assertTrue(delay >= 0 && delay <= 86_400_000, text);
         assertEquals(3, PresenceEvent.topic(text).levels().length);
         assertFalse(PresenceEvent.topic(text).hasControlCharacter());
         DelayedId id = DelayedId.parse(text);
