@@ -19,8 +19,8 @@ const SHORT_LIFE = [
 ].join(' ');
 const ROLES = ['read', 'operate', 'admin'];
 
-/** CONNACK codes worth another attempt: timed out, server unavailable (MQTT 3 and 5) and server busy. */
-const TEMPORARY = [0x80, 3, 0x88, 0x89];
+/** CONNACK codes worth another attempt: server unavailable (MQTT 3 and 5) and server busy. */
+const TEMPORARY = [3, 0x88, 0x89];
 
 async function connectWithRetries(url, options, retries) {
   try {

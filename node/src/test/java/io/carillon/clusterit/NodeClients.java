@@ -23,10 +23,8 @@ import java.util.concurrent.Callable;
  * that is rejected as temporary, which happens after a stall or during an election.
  */
 final class NodeClients implements AutoCloseable {
-    private static final int UNSPECIFIED_ERROR = 0x80;
     private static final int SERVER_UNAVAILABLE = 0x88;
     private static final int SERVER_BUSY = 0x89;
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Clients clients = new Clients();
 
@@ -73,29 +71,23 @@ final class NodeClients implements AutoCloseable {
     }
 
     private static <T> T retrying(Callable<T> connect) {
-        long beginNanos = System.nanoTime();
         return await("the node accepts connections")
                 .atMost(ClusterNode.DEADLINE)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(e -> isTemporary(e, beginNanos))
+                .ignoreExceptionsMatching(NodeClients::isTemporary)
                 .until(connect, _ -> true);
     }
 
-    /** A CONNECT that waits for a leader until {@code mqtt.connectTimeout} may get 0x80. */
-    private static boolean isTemporary(Throwable failure, long beginNanos) {
+    private static boolean isTemporary(Throwable failure) {
         int code =
                 switch (failure) {
                     case RefusedException e -> e.code();
                     case ConnectRefused e -> e.reason().value();
                     default -> -1;
                 };
-        return switch (code) {
-            case SERVER_UNAVAILABLE, SERVER_BUSY -> true;
-            case UNSPECIFIED_ERROR -> System.nanoTime() - beginNanos >= CONNECT_TIMEOUT.toNanos();
-            default -> false;
-        };
+        return code == SERVER_UNAVAILABLE || code == SERVER_BUSY;
     }
 
     /** A client that is not connected yet and never retries, for tests of availability. */

@@ -52,8 +52,8 @@ final class WatchedIT {
     private static final int HTTP_PORT = 9464;
     private static final int MESSAGES = 70;
 
-    /** CONNACK codes worth another attempt: timed out, server unavailable and server busy. */
-    private static final Set<Integer> TEMPORARY = Set.of(0x80, 0x88, 0x89);
+    /** CONNACK codes worth another attempt: server unavailable and server busy. */
+    private static final Set<Integer> TEMPORARY = Set.of(0x88, 0x89);
 
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
     private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");

@@ -291,7 +291,7 @@ final class ConnectTest {
         broker.sessions.held = true;
         TestClient client = broker.open().send(connect(MqttVersion.V5, "c"));
         broker.pass(10_000);
-        assertEquals(ReasonCode.UNSPECIFIED_ERROR, client.expect(Connack.class).reason());
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, client.expect(Connack.class).reason());
         client.expectClosed();
     }
 

@@ -319,6 +319,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     "{} is disconnected: no CONNECT received within mqtt.connectTimeout",
                     connection.address());
             connection.closeSilently("timed out waiting for CONNECT");
+        } else if (accepted != null) {
+            connection.close(
+                    ReasonCode.SERVER_UNAVAILABLE,
+                    "the session did not open within mqtt.connectTimeout; try again later");
         } else {
             connection.close(ReasonCode.UNSPECIFIED_ERROR, "timed out processing CONNECT");
         }
