@@ -32,7 +32,7 @@ final class CompareIT {
                                 "--rounds",
                                 "1",
                                 "--seconds",
-                                "1",
+                                "2",
                                 "--warmup",
                                 "1",
                                 "--steady",

@@ -36,6 +36,7 @@ public final class AccessAdmin {
     private static final int PORT = 9883;
     private static final int TIMEOUT_SECONDS = 8;
     private static final int FINALIZE_SECONDS = 60;
+    private static final int FINALIZE_ATTEMPTS = 5;
     private static final AclRule ALLOW =
             AclRule.newBuilder().setAllow("publish").addTopics(Grant.TOPIC).build();
     private static final AclRule DENY =
@@ -63,6 +64,20 @@ public final class AccessAdmin {
 
     /** Finalizes an upgrade, and returns the new feature level. */
     public int finalizeUpgrade(InetAddress node) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return finalizeOnce(node);
+            } catch (StatusRuntimeException e) {
+                // After a restart, an election can outlast the node's wait for the write.
+                if (attempt == FINALIZE_ATTEMPTS
+                        || e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private int finalizeOnce(InetAddress node) {
         return call(
                         node,
                         channel ->
