@@ -245,6 +245,10 @@ final class AcrossNodesIT {
             link.cut();
             assertEquals(will, watcher.receive());
         }
+        // The end of the session would publish a will that is still delayed.
+        Message last = Message.of(topic + "/last", "no will is left", 1);
+        clients.connect(node(2), ClientOptions.transientSession(clientId)).publish(last);
+        assertEquals(last, watcher.receive());
     }
 
     /** Each node counts what it has to do with the others. */
