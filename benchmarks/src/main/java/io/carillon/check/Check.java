@@ -243,7 +243,8 @@ final class Check {
             boolean queuesDeleted;
             try (OverflowWorkload overflow =
                     smallQueues && accessAdmin != null
-                            ? new OverflowWorkload(context, load, accessAdmin, ownAddress)
+                            ? new OverflowWorkload(
+                                    context, load, accessAdmin, ownAddress, options.slowdown())
                             : null) {
                 if (overflow != null) {
                     // A clock that is hours ahead would postpone delayed messages beyond the run.
@@ -255,7 +256,8 @@ final class Check {
                 try (AccessWorkload access =
                         accessAdmin == null || options.noRevocations
                                 ? null
-                                : AccessWorkload.start(context, accessAdmin, Check::log)) {
+                                : AccessWorkload.start(
+                                        context, accessAdmin, options.slowdown(), Check::log)) {
                     injectFaults(context, target);
                     if (overflow != null) {
                         overflow.stopTraffic();

@@ -167,7 +167,7 @@ public final class CheckMain implements Callable<Integer> {
                 history);
         if (!verdict.isConclusive()) {
             System.err.println(
-                    "carillon-check: P9's time limit is inconclusive on saturated cores; use a quiet machine or a smaller --fleet, or skip it with --busy-machine");
+                    "carillon-check: P9's time limit is inconclusive on saturated cores; use a quiet machine or a smaller --fleet and --rate, or skip it with --busy-machine");
         }
         if (!options.json.isEmpty()) {
             Files.writeString(Path.of(options.json), JsonReport.of(verdict, settings()));

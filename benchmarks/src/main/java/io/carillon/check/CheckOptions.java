@@ -197,6 +197,11 @@ final class CheckOptions {
         work = home.resolve("../check");
     }
 
+    /** By how much a low {@code --rate} also slows revocations and the small queues. */
+    int slowdown() {
+        return Math.clamp(100 / Math.max(1, rate), 1, 4);
+    }
+
     /** Checks how the options go together, and derives the rest. Call it once, after parsing. */
     void validate() {
         work = work.toAbsolutePath().normalize();

@@ -36,6 +36,7 @@ public final class AccessWorkload implements AutoCloseable {
 
     private final LoadContext context;
     private final AccessAdmin admin;
+    private final int lifetimeMillis;
     private final Consumer<String> log;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger running = new AtomicInteger();
@@ -43,19 +44,21 @@ public final class AccessWorkload implements AutoCloseable {
     private final CountDownLatch faultsOver = new CountDownLatch(1);
     private volatile String lastError = "none";
 
-    private AccessWorkload(LoadContext context, AccessAdmin admin, Consumer<String> log) {
+    private AccessWorkload(
+            LoadContext context, AccessAdmin admin, int slowdown, Consumer<String> log) {
         this.context = context;
         this.admin = admin;
+        this.lifetimeMillis = slowdown * LIFETIME_MILLIS;
         this.log = log;
     }
 
     /** Returns null if the nodes' release or feature level has no stored users. */
     public static @Nullable AccessWorkload start(
-            LoadContext context, AccessAdmin admin, Consumer<String> log) {
+            LoadContext context, AccessAdmin admin, int slowdown, Consumer<String> log) {
         if (!isSupported(context.brokers().address(0).getAddress(), admin, log)) {
             return null;
         }
-        AccessWorkload workload = new AccessWorkload(context, admin, log);
+        AccessWorkload workload = new AccessWorkload(context, admin, slowdown, log);
         for (Revocation kind : Revocation.values()) {
             workload.spawn(() -> workload.loop(kind));
         }
@@ -94,7 +97,7 @@ public final class AccessWorkload implements AutoCloseable {
                 accepted.await();
             } else {
                 TimeUnit.MILLISECONDS.sleep(
-                        ThreadLocalRandom.current().nextInt(LIFETIME_MILLIS, 2 * LIFETIME_MILLIS));
+                        ThreadLocalRandom.current().nextInt(lifetimeMillis, 2 * lifetimeMillis));
             }
             long acknowledged =
                     retry(

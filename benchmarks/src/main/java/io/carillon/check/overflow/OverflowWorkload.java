@@ -38,6 +38,7 @@ public final class OverflowWorkload implements AutoCloseable {
 
     private final LoadContext context;
     private final Load load;
+    private final int tickMillis;
     private final QueueAdmin admin;
     private final Ledger ledger;
     private final HttpServer sinkTarget;
@@ -47,10 +48,13 @@ public final class OverflowWorkload implements AutoCloseable {
     private int ticks;
 
     /** Binds the sink's target to an address that the nodes reach. */
-    public OverflowWorkload(LoadContext context, Load load, AccessAdmin admin, String address)
+    public OverflowWorkload(
+            LoadContext context, Load load, AccessAdmin admin, String address, int slowdown)
             throws IOException {
         this.context = context;
         this.load = load;
+        // Any slower, and a stall would not fill the session queue.
+        this.tickMillis = Math.min(2, slowdown) * TICK_MILLIS;
         this.admin = new QueueAdmin(context, admin);
         this.ledger = new Ledger(context);
         this.sinkTarget = HttpServer.create(new InetSocketAddress(address, 0), 0);
@@ -112,7 +116,7 @@ public final class OverflowWorkload implements AutoCloseable {
                     .filter(each -> delayedToo || !each.isDelayed())
                     .forEach(Producer::publish);
         }
-        context.schedule(TICK_MILLIS, this::tick);
+        context.schedule(tickMillis, this::tick);
     }
 
     private void receive(HttpExchange exchange) throws IOException {
