@@ -71,7 +71,7 @@ public record FleetProcess(
                 .generateTraffic();
     }
 
-    /** Open and secured, because the JIT omits the branches that a profile has not seen. */
+    /** Open and secured, so that the cache holds the classes of both. */
     private void generateTraffic() throws IOException, GeneralSecurityException {
         Endpoints endpoints = new Endpoints(tcpPorts, tlsPorts, ca);
         System.out.println(new Fleet("open", endpoints, null).run(traffic.dividedBy(2)));
