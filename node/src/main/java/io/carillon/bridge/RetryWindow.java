@@ -39,6 +39,7 @@ final class RetryWindow {
 
     private final Set<Integer> sent = new HashSet<>();
     private final Set<Integer> failed = new HashSet<>();
+    private final Witnesses witnesses = new Witnesses();
     private final Output output;
     private @Nullable Suspect suspect;
     private long bytes;
@@ -53,7 +54,10 @@ final class RetryWindow {
 
     /** New connections; in a new session, packet identifiers mean other messages. */
     void begin(boolean newSession) {
-        suspect = newSession ? null : suspect;
+        if (newSession) {
+            suspect = null;
+            witnesses.clear();
+        }
         // One lost connection is an ordinary outage.
         oneAtATime = suspect != null && suspect.failures() > 1;
         witnessDue &= oneAtATime;
@@ -85,6 +89,7 @@ final class RetryWindow {
         boolean wasOldest = !pending.isEmpty() && oldest() == id;
         remove(id);
         if (wasOldest) {
+            witnesses.clear();
             acquit();
         } else if (suspect != null && suspect.needsWitness()) {
             suspect.witnessed();
@@ -104,6 +109,7 @@ final class RetryWindow {
 
     /** The receiving broker has answered with an error. */
     void rejected(int id, Failure failure, String cause) {
+        boolean witness = isWitnessInFlight();
         if (!sent.remove(id)) {
             return;
         }
@@ -114,6 +120,8 @@ final class RetryWindow {
             oneAtATime = true;
             if (failure == Failure.UNCLEAR && oldest() == id) {
                 blame(cause, false);
+            } else if (failure == Failure.UNCLEAR && witness) {
+                witnesses.failed(id);
             }
             if (!witnessDue && !paused) {
                 pause(Math.min(PAUSE_MILLIS_MAX, PAUSE_MILLIS * ++rejections));
@@ -133,6 +141,9 @@ final class RetryWindow {
                             failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
             // A witness follows at once, before a full broker can make room.
             millis = witnessDue ? 0 : known && blamed.isUrgent() ? 2 * PAUSE_MILLIS : -1;
+        } else if (failure != Failure.TEMPORARY && isWitnessInFlight()) {
+            // A run of poison messages must not cost a long backoff each.
+            millis = witnesses.failed(sent.iterator().next()) ? 4 * PAUSE_MILLIS : -1;
         }
         pending.clear();
         sent.clear();
@@ -164,7 +175,10 @@ final class RetryWindow {
                 oneAtATime = false;
                 copies().forEach(this::send);
             } else {
-                Publish next = witnessDue && pending.size() > 1 ? witness() : pending.get(oldest());
+                Publish next =
+                        witnessDue && pending.size() > 1
+                                ? witnesses.choose(copies())
+                                : pending.get(oldest());
                 witnessDue = false;
                 if (next == null) {
                     refetch();
@@ -175,23 +189,24 @@ final class RetryWindow {
         }
     }
 
-    /** Another one each time, since it may be poison too. */
-    private @Nullable Publish witness() {
-        List<Publish> others =
-                copies().stream().filter(each -> !isSuspect(each.packetId())).toList();
-        return suspect == null || others.isEmpty()
-                ? null
-                : others.get(Math.floorMod(suspect.witnessTurn(), others.size()));
-    }
-
+    /** The oldest messages, up to the first one without a copy. */
     private List<Publish> copies() {
         List<Publish> copies = new ArrayList<>();
         for (Publish each : pending.values()) {
-            if (each != null) {
-                copies.add(each);
+            if (each == null) {
+                break;
             }
+            copies.add(each);
         }
         return copies;
+    }
+
+    private boolean isWitnessInFlight() {
+        return oneAtATime
+                && suspect != null
+                && suspect.needsWitness()
+                && sent.size() == 1
+                && !sent.contains(oldest());
     }
 
     private void send(Publish packet) {
@@ -222,6 +237,7 @@ final class RetryWindow {
         bytes -= packet == null ? 0 : packet.message().bytes();
         sent.remove(id);
         failed.remove(id);
+        witnesses.forget(id);
         if (isSuspect(id)) {
             acquit();
         }

@@ -36,12 +36,6 @@ final class Suspect {
         return failures;
     }
 
-    /** Which later message to try: the next, then the newest, the second, and so on. */
-    int witnessTurn() {
-        int turn = failures - FAILURES_BEFORE_WITNESS;
-        return turn % 2 == 0 ? turn / 2 : -1 - turn / 2;
-    }
-
     boolean needsWitness() {
         return failures >= FAILURES_BEFORE_WITNESS && witnessedAt == 0;
     }

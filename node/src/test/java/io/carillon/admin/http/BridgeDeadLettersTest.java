@@ -94,12 +94,7 @@ final class BridgeDeadLettersTest {
             throws Exception {
         start(version);
         remote.verdict = payload -> payload.equals("bad") ? reason : ReasonCode.SUCCESS;
-        publish(qos, "bad", "1");
-        if (!version.hasProperties() || reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR) {
-            // After an unclear failure, the bridge may try any later message first.
-            awaitAccepted("1");
-        }
-        publish(qos, "2");
+        publish(qos, "bad", "1", "2");
         awaitAccepted("1", "2");
         awaitOutput("0-0 .*out/a", "bridge dead-letters list b");
 
