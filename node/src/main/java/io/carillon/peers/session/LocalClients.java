@@ -94,7 +94,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     .channel()
                     .refused(
                             ReasonCode.SERVER_UNAVAILABLE,
-                            "the shard of the client ID has no leader; try again later");
+                            "the shard of the client ID has no responding leader; try again later");
         } else {
             links.seek(connection);
         }
