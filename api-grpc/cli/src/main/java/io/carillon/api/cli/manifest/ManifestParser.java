@@ -118,7 +118,7 @@ public final class ManifestParser {
         return parse(file, new StringReader(text), null);
     }
 
-    private static JsonObject parse(
+    static JsonObject parse(
             String file, Reader source, @Nullable BiPredicate<String, JsonElement> users) {
         try {
             return new ManifestParser(file, source, users).document();

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.gson.JsonObject;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.testing.Cost;
+import java.io.StringReader;
 
 /** Any file is a tree that is exported as it was read, or a clear error. */
 final class ManifestFuzzTest {
@@ -23,5 +24,20 @@ final class ManifestFuzzTest {
             return;
         }
         assertEquals(tree, ManifestParser.parse("file", Trees.yaml(tree)));
+        assertEquals(tree, streamed(text));
+    }
+
+    /** As {@code apply} reads it, one user at a time. */
+    private static JsonObject streamed(String text) {
+        JsonObject users = new JsonObject();
+        JsonObject tree =
+                ManifestParser.parse(
+                        "file",
+                        new StringReader(text),
+                        (name, user) -> users.asMap().put(name, user) == null);
+        if (!users.isEmpty()) {
+            tree.add(UserCalls.SECTION, users);
+        }
+        return tree;
     }
 }
