@@ -22,9 +22,11 @@ final class ReadmeFiguresTest {
                     new Row("fleet-2k: reconnect", "5,000 devices reconnecting"),
                     new Row("fleet3-2k", "5,000 devices on three nodes"),
                     new Row("pairs-q1", "20 pipelining pairs, QoS 1"),
+                    new Row("single-q1", "pairs without pipelining, QoS 1"),
                     new Row("fan-out-q0", "fan-out 1 to 200, QoS 0"),
                     new Row("offline-q1: queued", "queuing for offline sessions"),
-                    new Row("offline-q1: drained", "draining those queues"));
+                    new Row("offline-q1: drained", "draining those queues"),
+                    new Row("offline-single: queued", "queuing one message at a time"));
 
     @Test
     void theReadmeQuotesThePublishedComparison() throws IOException {
