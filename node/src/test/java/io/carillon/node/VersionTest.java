@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.membership.Release;
@@ -7,6 +8,8 @@ import io.carillon.generated.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,16 @@ final class VersionTest {
         String heading = "## " + Release.parse(declared());
 
         assertTrue(Files.readAllLines(Path.of("docs/release-notes.md")).contains(heading), heading);
+    }
+
+    @Test
+    void thePackagedConfigurationIsThatOfThePreviousRelease() throws Exception {
+        byte[] file = Files.readAllBytes(Path.of("src/main/packages/carillon.yaml"));
+
+        assertEquals(
+                "75e8cd97ffb5f9286ecf8b9f869b051a351d04b436ed9d13a7fbe23d0b983309",
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file)),
+                "even a changed comment makes dpkg prompt during an upgrade, while the broker is down");
     }
 
     /** Otherwise there is no rolling upgrade, or no rollback. */

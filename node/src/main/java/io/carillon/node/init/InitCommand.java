@@ -72,6 +72,9 @@ public final class InitCommand {
             description = "Print this help.")
     boolean help;
 
+    private final Optional<String> keyPassword =
+            Optional.ofNullable(System.getenv(ServerCertificate.PASSWORD));
+
     private InitCommand() {}
 
     /** Takes the arguments after {@code init}, and returns the exit status. */
@@ -123,6 +126,9 @@ public final class InitCommand {
         Path parent = installation.serviceDirectory().orElse(path("."));
         Path target = directory != null ? directory : parent.resolve(hosts.getFirst().text());
         Optional<Path> service = installation.serviceDirectory().filter(target::startsWith);
+        if (service.isPresent() && dataDirectory != null) {
+            ServiceSandbox.requireWritable(dataDirectory);
+        }
 
         NewFiles files = new NewFiles(target);
         ServerCertificate tls = serverCertificate(hosts, files, service.isPresent());
@@ -148,14 +154,16 @@ public final class InitCommand {
                                 config,
                                 tls.ca(),
                                 hosts.getFirst(),
-                                port)
+                                port,
+                                Optional.ofNullable(dataDirectory),
+                                key != null && keyPassword.isPresent())
                         .text();
     }
 
     private ServerCertificate serverCertificate(
             List<HostName> hosts, NewFiles files, boolean service) throws InitException {
         if (certificate != null && key != null) {
-            return ServerCertificate.existing(hosts, certificate, key, service);
+            return ServerCertificate.existing(hosts, certificate, key, keyPassword, service);
         }
         if (certificate != null || key != null) {
             throw new InitException("give both --certificate and --key, or neither");

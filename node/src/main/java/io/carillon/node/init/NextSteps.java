@@ -1,6 +1,9 @@
 package io.carillon.node.init;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,9 +11,20 @@ import java.util.Optional;
  *
  * @param service the service's configuration directory, if the files are for it
  * @param ca the generated CA certificate
+ * @param data the data directory, unless it is the default
  */
 record NextSteps(
-        Path bin, Optional<Path> service, Path config, Optional<Path> ca, HostName host, int port) {
+        Path bin,
+        Optional<Path> service,
+        Path config,
+        Optional<Path> ca,
+        HostName host,
+        int port,
+        Optional<Path> data,
+        boolean encryptedKey) {
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+    private static final String DROP_INS = "/etc/systemd/system/carillon.service.d";
+
     String text() {
         return String.join("\n", start(), addDevice(), connect());
     }
@@ -23,14 +37,47 @@ record NextSteps(
                     + "\n";
         }
         Path active = service.get().resolve(config.getFileName());
-        String move =
-                "    sudo mv --backup=numbered %s %s &&\n".formatted(quote(config), quote(active));
+        String keepPassword =
+                encryptedKey ? "--preserve-env=" + ServerCertificate.PASSWORD + " " : "";
+        List<String> commands = new ArrayList<>();
+        commands.add("sudo " + keepPassword + "-u carillon " + carillon + " --check");
+        commands.addAll(prepareService());
+        if (!active.equals(config)) {
+            commands.add("sudo mv --backup=numbered " + quote(config) + " " + quote(active));
+        }
+        commands.add("sudo systemctl restart carillon");
+        String note =
+                encryptedKey
+                        ? "   First export "
+                                + ServerCertificate.PASSWORD
+                                + ", and set it in /etc/default/carillon.\n"
+                        : "";
         return """
                1. Switch the service to this configuration. If you have edited %s, merge the two instead.
-                   sudo -u carillon %s --check &&
-               %s    sudo systemctl restart carillon
+               %s    %s
                """
-                .formatted(active, carillon, active.equals(config) ? "" : move);
+                .formatted(active, note, String.join(" &&\n    ", commands));
+    }
+
+    /** What a valid configuration still needs. A failure here leaves the running service alone. */
+    private List<String> prepareService() {
+        List<String> commands = new ArrayList<>();
+        if (data.isPresent()) {
+            if (!Files.exists(data.get())) {
+                commands.add("sudo install -d -o carillon -g carillon -m 700 " + quote(data.get()));
+            }
+            // Unlike test -w, it reports why it fails.
+            commands.add("sudo -u carillon touch " + quote(data.get()));
+        }
+        if (port < FIRST_UNPRIVILEGED_PORT) {
+            commands.add("sudo mkdir -p " + DROP_INS);
+            commands.add(
+                    "printf '[Service]\\nAmbientCapabilities=CAP_NET_BIND_SERVICE\\n' | sudo tee -a "
+                            + DROP_INS
+                            + "/low-port.conf");
+            commands.add("sudo systemctl daemon-reload");
+        }
+        return commands;
     }
 
     private String addDevice() {

@@ -9,12 +9,11 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The files of the TLS listener; {@code ca} is present if they are generated. */
 record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
     /** The variable that the node reads, too. */
-    private static final String PASSWORD = "CARILLON_LISTENERS_TLS_TLS_PRIVATEKEYPASSWORD";
+    static final String PASSWORD = "CARILLON_LISTENERS_TLS_TLS_PRIVATEKEYPASSWORD";
 
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 
@@ -32,14 +31,17 @@ record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
 
     /** Uses the files in place, so that the node picks up their renewal. */
     static ServerCertificate existing(
-            List<HostName> hosts, Path certificate, Path key, boolean service)
+            List<HostName> hosts,
+            Path certificate,
+            Path key,
+            Optional<String> keyPassword,
+            boolean service)
             throws InitException {
         if (service) {
-            requireVisibleToService(certificate);
-            requireVisibleToService(key);
+            ServiceSandbox.requireReadable(certificate);
+            ServiceSandbox.requireReadable(key);
         }
-        KeyPassword password =
-                new KeyPassword(Optional.ofNullable(System.getenv(PASSWORD)), PASSWORD);
+        KeyPassword password = new KeyPassword(keyPassword, PASSWORD);
         try {
             X509Certificate leaf = TlsIdentity.read(certificate, key, password).chain().getFirst();
             leaf.checkValidity();
@@ -74,16 +76,6 @@ record ServerCertificate(Path certificate, Path key, Optional<Path> ca) {
             throw new InitException(
                     file
                             + " has no subject alternative names, which many clients require; get one that lists your hosts");
-        }
-    }
-
-    /** The systemd unit sets ProtectHome and PrivateTmp. */
-    private static void requireVisibleToService(Path file) throws InitException {
-        if (Stream.of("/home", "/root", "/tmp", "/var/tmp").anyMatch(file::startsWith)) {
-            throw new InitException(
-                    "the service cannot read home or temporary directories; move "
-                            + file
-                            + " to /etc/carillon");
         }
     }
 }

@@ -144,6 +144,59 @@ final class InitCommandTest {
                 init(1, "a", "--certificate=/home/ann/a.pem", "--key=/home/ann/a.key"));
     }
 
+    @Test
+    void theServiceGetsItsPortAndDataDirectoryBeforeTheSwitch() {
+        installation = new Installation(Path.of(""), Optional.of(temporary));
+
+        String output = init(0, "a", "--port=443", "--data-dir=/srv/no such directory");
+        String before = output.substring(0, output.indexOf("sudo mv"));
+        assertContains("AmbientCapabilities=CAP_NET_BIND_SERVICE", before);
+        assertContains("-o carillon -g carillon -m 700 '/srv/no such directory' &&", before);
+    }
+
+    @Test
+    void anExistingDataDirectoryIsCheckedAndKeepsItsOwner() {
+        installation = new Installation(Path.of(""), Optional.of(temporary));
+
+        String output = init(0, "a", "--port=1024", "--data-dir=/var");
+        assertContains("sudo -u carillon touch /var &&", output);
+        assertFalse(output.contains("install -d") || output.contains("CAP_NET"), output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/home/ann/data", "/tmp/data", "/usr/data", "/proc/self/root/tmp/a/b"})
+    void aDataDirectoryOutsideTheSandboxOfTheServiceIsRefused(String data) {
+        installation = new Installation(Path.of(""), Optional.of(temporary));
+
+        assertContains("cannot keep data", init(1, "a", "--data-dir=" + data));
+        assertFalse(Files.exists(directory));
+    }
+
+    @Test
+    void aLinkToAFileThatIsHiddenFromTheServiceIsRefused() {
+        installation = new Installation(Path.of(""), Optional.of(temporary));
+
+        assertContains(
+                "cannot read home",
+                init(1, "a", "--certificate=/etc/a.pem", "--key=/proc/self/root/tmp/a.key"));
+    }
+
+    @Test
+    void theCheckGetsThePasswordOfTheKey() throws InitException {
+        NextSteps steps =
+                new NextSteps(
+                        Path.of(""),
+                        Optional.of(temporary),
+                        directory.resolve("carillon.yaml"),
+                        Optional.empty(),
+                        HostName.parse("a"),
+                        8883,
+                        Optional.empty(),
+                        true);
+
+        assertContains("sudo --preserve-env=" + ServerCertificate.PASSWORD + " -u", steps.text());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"carillon.yaml", "acl.yaml", "ca.pem", "ca.key", "server.pem", "server.key"})
