@@ -43,7 +43,10 @@ def restore(f: Fixture) -> None:
 def restart_all(f: Fixture) -> None:
     """deletes all pods at once"""
     with f.replacing_pods(3):
-        f.release.kubectl(f"delete pods -l {NODES}")
+        old = f.release.pod_ids()
+        # With several pods, kubectl may wait forever for a replacement to go (kubernetes/kubernetes#135562).
+        f.release.kubectl(f"delete pods -l {NODES} --wait=false")
+        f.shell.until("the old pods are deleted", lambda: old.isdisjoint(f.release.pod_ids()))
 
 
 def lost_volume(f: Fixture) -> None:
