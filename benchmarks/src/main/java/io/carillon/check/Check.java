@@ -142,12 +142,12 @@ final class Check {
         if (options.workQueue) {
             settings.addAll(WorkQueueWorkload.settings(run));
         }
-        boolean level3 = options.reachesFeatureLevel3();
-        hasStream = !options.noStream && level3 && options.supportsStreams();
+        boolean recordsRejections = options.recordsRejections();
+        hasStream = !options.noStream && recordsRejections && options.supportsStreams();
         if (!hasStream && !options.noStream) {
             log("running without a stream: not all nodes support streams");
         }
-        smallQueues = !options.noSmallQueues && level3;
+        smallQueues = !options.noSmallQueues && recordsRejections;
         if (smallQueues) {
             settings.addAll(OverflowWorkload.SETTINGS);
         } else if (!options.noSmallQueues) {

@@ -258,7 +258,7 @@ final class CheckOptions {
     }
 
     /** The promises for full queues hold from feature level 3 on. Asks the nodes' programs. */
-    boolean reachesFeatureLevel3() {
+    boolean recordsRejections() {
         return settings.stream().noneMatch(each -> each.matches("node\\.initialFeatureLevel=[12]"))
                 && allAccept("node.initialFeatureLevel=3");
     }

@@ -4,6 +4,7 @@ import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.FinalizeUpgradeResponse;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import java.util.List;
@@ -17,7 +18,8 @@ public record UpgradeFinalizer(ReplicatedMetadata metadata) {
         int previous = metadata.features().current();
         return FinalizeUpgradeResponse.newBuilder()
                 .setPreviousFeatureLevel(previous)
-                .addAllChanges(previous < FeatureLevel.V3 ? List.of(BORROWING) : List.of())
+                .addAllChanges(
+                        previous < Capability.DISK_BUDGET.level() ? List.of(BORROWING) : List.of())
                 .addAllMissingNodes(
                         MetadataCalls.await(metadata.finalizeUpgrade(request.getDryRun())))
                 .setFeatureLevel(FeatureLevel.LATEST)

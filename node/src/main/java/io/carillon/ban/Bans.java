@@ -3,7 +3,7 @@ package io.carillon.ban;
 import io.carillon.auth.BanCheck;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.TimeOfDay;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
@@ -80,7 +80,7 @@ public final class Bans implements BanCheck, AutoCloseable {
         var _ =
                 metadata.caughtUp()
                         .runAfterBothAsync(
-                                metadata.features().reached(FeatureLevel.V2),
+                                metadata.features().reached(Capability.METADATA_STORE),
                                 bans::migrate,
                                 background);
         return bans;
@@ -93,7 +93,7 @@ public final class Bans implements BanCheck, AutoCloseable {
 
     /** Whether a change reaches all nodes through the metadata store. */
     public boolean isReplicated() {
-        return metadata.features().isAtLeast(FeatureLevel.V2);
+        return metadata.features().allows(Capability.METADATA_STORE);
     }
 
     /**

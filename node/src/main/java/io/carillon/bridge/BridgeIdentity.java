@@ -1,7 +1,7 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
@@ -79,14 +79,15 @@ public final class BridgeIdentity {
     /** Stores the prefix in the background, unless one is stored. */
     void pin() {
         if (used.compareAndSet(false, true)) {
-            if (!store.features().isAtLeast(FeatureLevel.V3)) {
+            if (!store.features().allows(Capability.STORED_BRIDGE_PREFIX)) {
                 dataDir.ifPresent(
                         directory -> Thread.startVirtualThread(() -> writeFile(directory)));
             }
             var _ =
                     store.caughtUp()
                             .runAfterBoth(
-                                    store.features().reached(FeatureLevel.V3), this::writeRow);
+                                    store.features().reached(Capability.STORED_BRIDGE_PREFIX),
+                                    this::writeRow);
         }
     }
 

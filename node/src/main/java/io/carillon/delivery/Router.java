@@ -3,6 +3,7 @@ package io.carillon.delivery;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
@@ -50,7 +51,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final boolean sparkplug;
     private final StreamCatalog catalog;
     private final Provenance provenance;
-    private final BooleanSupplier level3;
+    private final BooleanSupplier trustsSelections;
     private final LongAdder certificates = new LongAdder();
 
     /**
@@ -74,7 +75,7 @@ public final class Router implements MessageRouter, ShardRouter {
         this.provenance = features.provenance();
         this.catalog = features.streams();
         this.trie = trie;
-        this.level3 = features.level3();
+        this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
     }
@@ -351,7 +352,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private List<Target> pick(Publication publication, Match match, SharedSelection selection) {
         List<Target> further = List.of();
         // A leader of an earlier release may have stored an incomplete choice.
-        if (selection.complete() && level3.getAsBoolean()) {
+        if (selection.complete() && trustsSelections.getAsBoolean()) {
             return further;
         }
         for (SharedGroup group : match.groups()) {

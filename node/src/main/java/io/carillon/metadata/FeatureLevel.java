@@ -17,14 +17,16 @@ public final class FeatureLevel {
     /** The formats of the releases that had no feature level. */
     public static final int INITIAL = 1;
 
-    /** The metadata store, and the other formats of the release that introduced it. */
+    /** The formats of release 5675f2ef. */
     public static final int V2 = 2;
 
-    /** Recorded rejections, stored retained replay and shared dead letters. */
+    /** The formats of release 0279c897 (0.2.0). */
     public static final int V3 = 3;
 
+    public static final int V4 = 4;
+
     /** The highest level that this release supports. */
-    public static final int LATEST = V3;
+    public static final int LATEST = V4;
 
     private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private volatile int current;
@@ -41,24 +43,33 @@ public final class FeatureLevel {
         return current;
     }
 
-    public boolean isAtLeast(int level) {
+    public boolean allows(Capability capability) {
+        return isAtLeast(capability.level());
+    }
+
+    private boolean isAtLeast(int level) {
         return current >= level;
     }
 
     /**
-     * Guards a call that needs a level.
+     * Guards a call that needs a capability.
      *
      * @param feature the subject of the error message, such as "creating an API token"
-     * @throws MetadataException if the cluster is below that level
+     * @throws MetadataException if the cluster is below its level
      */
-    public void require(int level, String feature) {
-        if (!isAtLeast(level)) {
+    public void require(Capability capability, String feature) {
+        if (!allows(capability)) {
             throw new MetadataException(
                     MetadataException.Reason.FEATURE_LEVEL,
                     ("%s requires feature level %d, but the current level is %d; upgrade all nodes,"
                                     + " then run: carillonctl cluster finalize")
-                            .formatted(feature, level, current));
+                            .formatted(feature, capability.level(), current));
         }
+    }
+
+    /** See {@link #reached(int)}. */
+    public CompletableFuture<Void> reached(Capability capability) {
+        return reached(capability.level());
     }
 
     /** Completes once the level is reached, on the metadata loop. Callbacks must not block. */

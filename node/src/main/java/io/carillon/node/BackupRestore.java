@@ -10,7 +10,7 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.loop.GuardedClock;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.store.LocalCopy;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.reshard.Resharder;
@@ -216,7 +216,7 @@ final class BackupRestore {
 
     /** From feature level 3 on, the metadata store has it. */
     private void keepBridgePrefix(BackupFile backup) throws IOException {
-        if (backup.manifest().getFeatureLevel() >= FeatureLevel.V3) {
+        if (backup.manifest().getFeatureLevel() >= Capability.STORED_BRIDGE_PREFIX.level()) {
             return;
         }
         if (!config.get(ClusterKeys.ENABLED)) {

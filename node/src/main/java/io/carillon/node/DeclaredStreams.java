@@ -4,7 +4,7 @@ import io.carillon.config.node.StreamConfig;
 import io.carillon.connector.Connectors;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
@@ -37,13 +37,13 @@ final class DeclaredStreams {
         DeclaredStreams declared = new DeclaredStreams(connectors);
         declared.definitions.listen(declared::update);
         declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
-        var _ = declared.store.features().reached(FeatureLevel.V3).thenRun(declared::update);
+        var _ = declared.store.features().reached(Capability.STREAMS).thenRun(declared::update);
         var _ = declared.store.caughtUp().thenRun(declared::warnIfInactive);
         return declared.catalog;
     }
 
     private void warnIfInactive() {
-        if (!definitions.all().isEmpty() && !store.features().isAtLeast(FeatureLevel.V3)) {
+        if (!definitions.all().isEmpty() && !store.features().allows(Capability.STREAMS)) {
             LOG.warn(
                     "streams {} store nothing below feature level 3; upgrade all nodes, then run: carillonctl cluster finalize",
                     definitions.all().keySet());
@@ -51,7 +51,7 @@ final class DeclaredStreams {
     }
 
     private synchronized void update() {
-        if (!store.features().isAtLeast(FeatureLevel.V3)) {
+        if (!store.features().allows(Capability.STREAMS)) {
             return;
         }
         Map<String, Long> generations = StreamDeletions.generations(store);

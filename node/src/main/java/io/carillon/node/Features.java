@@ -15,6 +15,7 @@ import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.connector.Connectors;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
@@ -47,18 +48,18 @@ final class Features {
         return new ShardFeatures(
                         new DelaySettings(
                                 config.get(DelayedKeys.ENABLED),
-                                () -> level.isAtLeast(FeatureLevel.V2),
+                                () -> level.allows(Capability.DELAYED_MESSAGES),
                                 config.get(DelayedKeys.MAX_DELAY) / 1_000,
                                 config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
                                 config.get(DelayedKeys.MAX_BYTES_PER_USER),
                                 config.get(DelayedKeys.MAX_BYTES)),
-                        () -> presence && level.isAtLeast(FeatureLevel.V2),
+                        () -> presence && level.allows(Capability.PRESENCE_EVENTS),
                         config.get(MqttKeys.SPARKPLUG_AWARE),
                         new SharedSettings(
                                 config.get(MqttKeys.SHARED_MAX_BACKLOG),
                                 config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
                         workQueues(connectors, config.get(ClusterKeys.SHARDS)),
-                        () -> level.isAtLeast(FeatureLevel.V3),
+                        level::allows,
                         config.get(MqttKeys.QUEUE_RESERVE_BYTES))
                 .withProvenance(
                         new Provenance(

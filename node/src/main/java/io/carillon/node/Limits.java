@@ -13,6 +13,7 @@ import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.config.sink.WhenFull;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -170,7 +171,10 @@ final class Limits {
                         config.get(MqttKeys.SESSIONS_MAX_BYTES_PER_USER),
                         config.get(MqttKeys.MAX_TOPIC_BYTES),
                         config.auth().takeover() == TakeoverPolicy.ANY,
-                        () -> features.isAtLeast(FeatureLevel.V2) ? offlineMax : Integer.MAX_VALUE,
+                        () ->
+                                features.allows(Capability.SESSION_EVICTION)
+                                        ? offlineMax
+                                        : Integer.MAX_VALUE,
                         (int) nodes,
                         Math.max(
                                 config.get(MqttKeys.SESSIONS_MAX_BYTES),

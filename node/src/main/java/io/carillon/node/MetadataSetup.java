@@ -57,7 +57,7 @@ final class MetadataSetup {
     }
 
     private static void suggestFinalize(FeatureLevel features) {
-        if (!features.isAtLeast(FeatureLevel.LATEST)) {
+        if (features.current() < FeatureLevel.LATEST) {
             LOG.info(
                     "the feature level is {} and this release supports {}; once all nodes are upgraded and no rollback is needed, run: carillonctl cluster finalize",
                     features.current(),

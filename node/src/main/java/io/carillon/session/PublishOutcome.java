@@ -74,10 +74,10 @@ public sealed interface PublishOutcome {
      * Whether the receivers that lack the message have recorded that, so a retry may keep its
      * number. Below feature level 3 a leader may be of a release that records only full sinks.
      */
-    default boolean isRecorded(boolean atLevel3) {
+    default boolean isRecorded(boolean recordsRejections) {
         return this instanceof Rejected rejected
                 && rejected.reason() != Reason.NOT_SENT
-                && (atLevel3 || rejected.reason() == Reason.SINK_FULL);
+                && (recordsRejections || rejected.reason() == Reason.SINK_FULL);
     }
 
     /** Combines the outcomes of two receivers. None may hide one that needs a wider retry. */

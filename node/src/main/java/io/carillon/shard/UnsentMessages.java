@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
@@ -99,7 +100,7 @@ final class UnsentMessages {
 
     private void withhold(NotSent.Item item, Queued entry, Topic topic) {
         if (!outbox.isWithheld(entry.seq())) {
-            if (!shard.settings().features().atLevel3()) {
+            if (!shard.settings().features().allows(Capability.WITHHELD_MESSAGES)) {
                 remove(item, QueueExit.NOT_AUTHORIZED);
                 return;
             }

@@ -3,7 +3,7 @@ package io.carillon.sink;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.WhenFull;
 import io.carillon.connector.Definition;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -52,7 +52,7 @@ record SinkSetup(
                 false,
                 0,
                 0,
-                host.features().isAtLeast(FeatureLevel.V2));
+                host.features().allows(Capability.SINK_STATE_IN_METADATA));
     }
 
     /** A target chosen through the API has not lost what was written to the previous one. */

@@ -6,7 +6,7 @@ import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
@@ -155,7 +155,8 @@ public final class Sinks implements AutoCloseable {
     /** Not awaited: the next round retries whatever has failed. */
     private void migrate(List<SinkQueueInfo> here) {
         for (SinkQueueInfo queue : here) {
-            if (!queue.session().inStore() && host.features().isAtLeast(FeatureLevel.V2)) {
+            if (!queue.session().inStore()
+                    && host.features().allows(Capability.SINK_STATE_IN_METADATA)) {
                 var _ = queues.migrate(queue.session());
             }
         }

@@ -147,7 +147,7 @@ class BroadcastBacklogTest {
                                         false,
                                         SharedSettings.OFF,
                                         DeclaredQueues.of(),
-                                        () -> false)));
+                                        _ -> false)));
         evict("all", 6);
         node.runUntilAnswered(burst("backend", 1, 2, 2_000).getLast());
         assertEquals(List.of(), node.rows(Spaces.MESSAGES));

@@ -133,7 +133,7 @@ class DiskBudgetTest {
                                                 false,
                                                 SharedSettings.OFF,
                                                 DeclaredQueues.of(),
-                                                finalized::get))));
+                                                _ -> finalized.get()))));
         offline("upgraded", "a");
         assertEquals(10, publish("a", 0, 20));
         finalized.set(true);

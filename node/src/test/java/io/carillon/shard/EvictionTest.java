@@ -355,7 +355,7 @@ class EvictionTest {
                                         false,
                                         SharedSettings.OFF,
                                         DeclaredQueues.of(),
-                                        finalized::get)));
+                                        _ -> finalized.get())));
         TestClient.durable(node, "large").subscribeToOwn(101).leave();
         TestClient.connect(node, "d", Options.DURABLE.will("w", "gone", 60)).vanish();
         node.advanceSeconds(2);

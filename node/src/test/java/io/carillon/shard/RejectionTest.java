@@ -126,7 +126,7 @@ class RejectionTest {
                         false,
                         SharedSettings.OFF,
                         DeclaredQueues.of(),
-                        () -> true,
+                        _ -> true,
                         100);
         node =
                 TestNode.start(

@@ -261,7 +261,7 @@ class RetainedReplayTest {
                                         false,
                                         none.shared(),
                                         none.workQueues(),
-                                        () -> false)));
+                                        _ -> false)));
         retain(100, QoS.EXACTLY_ONCE);
         subscribe().vanish();
         assertFalse(hasStoredCursor());

@@ -171,7 +171,7 @@ final class FinalizeIT {
         late.loseDisk();
         late.launch();
         late.awaitOutput("the cluster is finalized");
-        nodes.node(0).awaitOutput("does not support the cluster's feature level 3");
+        nodes.node(0).awaitOutput("does not support the cluster's feature level 4");
         late.awaitUnready();
         nodes.node(0).awaitReady();
     }
@@ -191,7 +191,7 @@ final class FinalizeIT {
         int level = from == Release.SECOND ? 1 : 2;
         assertEquals(level, nodes.node(0).metric("carillon_feature_level"));
         assertEquals(
-                3,
+                4,
                 nodes.ask(
                                 admin ->
                                         admin.cluster()
@@ -204,9 +204,9 @@ final class FinalizeIT {
                     .awaitOutput(
                             level == 1
                                     ? "bans to the metadata store"
-                                    : "the feature level is now 3");
+                                    : "the feature level is now 4");
             ClusterNode each = nodes.node(node);
-            await().until(() -> each.metric("carillon_feature_level") == 3);
+            await().until(() -> each.metric("carillon_feature_level") == 4);
         }
     }
 
@@ -216,7 +216,7 @@ final class FinalizeIT {
         node.launch();
         assertNotEquals(0, node.process().awaitExit());
         assertTrue(
-                node.output().contains("finalized at feature level 3 by a newer release"),
+                node.output().contains("finalized at feature level 4 by a newer release"),
                 node.output());
     }
 }

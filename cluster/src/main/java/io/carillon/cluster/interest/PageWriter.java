@@ -92,12 +92,12 @@ final class PageWriter {
             return true;
         }
         return ticks % SMALL_SOURCE_TICKS == 0
-                && (here.pages().atLevel3() || !presentOf(announcer.source()).isEmpty());
+                && (here.pages().allowsCompactPages() || !presentOf(announcer.source()).isEmpty());
     }
 
     private PageLayout chooseLayout(Announcer announcer) {
         List<PageLayout> fitting =
-                here.pages().atLevel3()
+                here.pages().allowsCompactPages()
                         ? PageLayout.candidates(announcer.table().size())
                         : List.of(PageLayout.LARGE);
         PageLayout layout = layouts.get(announcer.source());
@@ -145,7 +145,7 @@ final class PageWriter {
                 pages.add(
                         new Page(
                                 key,
-                                here.pages().atLevel3()
+                                here.pages().allowsCompactPages()
                                         ? MessageCodec.compress(content)
                                         : content));
                 bytes += PageKey.BYTES + content.length;

@@ -40,7 +40,7 @@ public interface SharedPages {
      * Below feature level 3 pages are not compressed, and small sources are not written, because
      * Hazelcast's traffic may be plaintext despite TLS on the links.
      */
-    default boolean atLevel3() {
+    default boolean allowsCompactPages() {
         return true;
     }
 

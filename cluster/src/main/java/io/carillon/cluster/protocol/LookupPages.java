@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record LookupPages(LookupMap map, BooleanSupplier finalized, BooleanSupplier serving)
         implements SharedPages {
     @Override
-    public boolean atLevel3() {
+    public boolean allowsCompactPages() {
         return finalized.getAsBoolean();
     }
 

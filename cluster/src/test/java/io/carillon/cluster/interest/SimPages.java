@@ -40,7 +40,7 @@ final class SimPages {
         parts.put(node, new HashMap<>());
         return new SharedPages() {
             @Override
-            public boolean atLevel3() {
+            public boolean allowsCompactPages() {
                 return finalized;
             }
 

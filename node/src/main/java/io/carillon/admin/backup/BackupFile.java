@@ -7,6 +7,7 @@ import io.carillon.api.Checksum;
 import io.carillon.api.v1.BackupManifest;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.BackupRows;
 import io.carillon.metadata.store.MetadataLayout;
@@ -153,7 +154,8 @@ public final class BackupFile implements Closeable, Resharder.Source {
     }
 
     private boolean holdsLegacyBans(Space space) {
-        return manifest.getFeatureLevel() < FeatureLevel.V2 && space.equals(MetadataLayout.SPACE);
+        return manifest.getFeatureLevel() < Capability.METADATA_STORE.level()
+                && space.equals(MetadataLayout.SPACE);
     }
 
     /**

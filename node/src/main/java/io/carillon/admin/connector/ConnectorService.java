@@ -31,7 +31,7 @@ import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.ConnectorKind;
 import io.carillon.connector.Connectors;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import io.grpc.stub.StreamObserver;
@@ -214,7 +214,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
         if (!paused && rehearsal) {
             throw new Refused(Code.FAILED_PRECONDITION, Connectors.whyNotResumed("bridge " + name));
         }
-        MetadataCalls.require(store.features(), FeatureLevel.V2, "pausing a bridge");
+        MetadataCalls.require(store.features(), Capability.METADATA_STORE, "pausing a bridge");
         MetadataWrite write =
                 paused
                         ? MetadataWrite.put(Connectors.PAUSED_BRIDGES, name, new byte[] {1})

@@ -21,7 +21,7 @@ import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.connector.InvalidDefinition;
 import io.carillon.connector.Secrets;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
@@ -101,8 +101,9 @@ final class DefinitionEditor<C> {
         Definition<C> next = validate(name, request.getConfig(), stored, isPatch);
         requireSameParallel(next, stored, queues);
         for (String key : next.settings().keySet()) {
-            if (WorkQueueConfig.needsLevel3(name, kind.prefix(name) + key)) {
-                MetadataCalls.require(store.features(), FeatureLevel.V3, "a work queue's " + key);
+            if (WorkQueueConfig.isPolicyKey(name, kind.prefix(name) + key)) {
+                MetadataCalls.require(
+                        store.features(), Capability.WORK_QUEUE_POLICIES, "a work queue's " + key);
             }
         }
 
@@ -228,7 +229,7 @@ final class DefinitionEditor<C> {
         }
         MetadataCalls.require(
                 store.features(),
-                isStream() ? FeatureLevel.V3 : FeatureLevel.V2,
+                isStream() ? Capability.STREAMS : Capability.METADATA_STORE,
                 "managing a " + kind.noun());
         return MetadataCalls.await(store.get(kind.table(), name));
     }

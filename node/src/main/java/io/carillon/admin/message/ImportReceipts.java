@@ -2,7 +2,7 @@ package io.carillon.admin.message;
 
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
@@ -34,7 +34,7 @@ public record ImportReceipts(MetadataStore metadata, Shards shards) {
 
     /** Whether an imported retained message belongs in the metadata store. */
     public boolean handles(Publication imported) {
-        return metadata.features().isAtLeast(FeatureLevel.V2)
+        return metadata.features().allows(Capability.METADATA_STORE)
                 && imported.message().topic().name().startsWith(PREFIX);
     }
 
@@ -84,7 +84,7 @@ public record ImportReceipts(MetadataStore metadata, Shards shards) {
         var _ =
                 metadata.caughtUp()
                         .runAfterBothAsync(
-                                metadata.features().reached(FeatureLevel.V2),
+                                metadata.features().reached(Capability.METADATA_STORE),
                                 () -> IntStream.range(0, shards.count()).forEach(this::migrate),
                                 Thread::startVirtualThread);
     }

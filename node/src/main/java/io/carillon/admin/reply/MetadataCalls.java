@@ -2,6 +2,7 @@ package io.carillon.admin.reply;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataException;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,10 @@ public final class MetadataCalls {
     }
 
     /** See {@link FeatureLevel#require}. */
-    public static void require(FeatureLevel features, int level, String feature) throws Refused {
+    public static void require(FeatureLevel features, Capability capability, String feature)
+            throws Refused {
         try {
-            features.require(level, feature);
+            features.require(capability, feature);
         } catch (MetadataException e) {
             throw refused(e);
         }

@@ -17,7 +17,7 @@ import io.carillon.api.v1.StreamInfo;
 import io.carillon.api.v1.StreamServiceGrpc;
 import io.carillon.config.schema.Types;
 import io.carillon.connector.Connectors;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.Shards;
 import io.carillon.stream.StreamCatalog;
@@ -74,7 +74,7 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
             requireLevel(); // explains why configured streams are not in effect
         }
         List<StreamSpec> specs = all ? catalog.all() : catalog.matching(Topics.topic(topic));
-        if (!connectors.store().features().isAtLeast(FeatureLevel.V3)
+        if (!connectors.store().features().allows(Capability.STREAMS)
                 || (!all && specs.isEmpty())) {
             return ListStreamsResponse.getDefaultInstance();
         }
@@ -147,7 +147,7 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     }
 
     private void requireLevel() throws Refused {
-        MetadataCalls.require(connectors.store().features(), FeatureLevel.V3, "a stream");
+        MetadataCalls.require(connectors.store().features(), Capability.STREAMS, "a stream");
     }
 
     /** Here, # means all messages, also in a stream of $ topics. */

@@ -17,7 +17,7 @@ import io.carillon.api.v1.RevokeTokenRequest;
 import io.carillon.api.v1.RevokeTokenResponse;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.auth.stored.AccessTables;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
@@ -114,13 +114,14 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
             // The caller knows the new secret, so revoking the caller must invalidate it.
             next.getTokenBuilder().clearInvalidated().setCreatedBy(Reply.caller().name());
             next.clearIssuerAliases();
-            if (store.features().isAtLeast(FeatureLevel.V3)) {
+            if (store.features().allows(Capability.TOKEN_ISSUER_ALIASES)) {
                 next.addAllIssuerAliases(Reply.caller().aliases());
             }
         }
         if (newSecret || !request.getUser().equals(before.getToken().getUser())) {
             next.setAwaitsUser(
-                    store.features().isAtLeast(FeatureLevel.V3) && isMissing(request.getUser()));
+                    store.features().allows(Capability.TOKEN_INVALIDATION)
+                            && isMissing(request.getUser()));
         }
         StoredToken stored = next.build();
         if (!request.getDryRun() && !stored.equals(before)) {
@@ -227,7 +228,7 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
         require(
                 name.matches("\\w[\\w.@-]{0,63}"),
                 "a token name has up to 64 letters, digits and _ . @ -, and starts with a letter or digit");
-        MetadataCalls.require(store.features(), FeatureLevel.V2, "managing API tokens");
+        MetadataCalls.require(store.features(), Capability.METADATA_STORE, "managing API tokens");
         return MetadataCalls.await(store.get(StoredTokens.TABLE, name));
     }
 

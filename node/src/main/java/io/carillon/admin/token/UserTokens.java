@@ -5,7 +5,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.StoredToken;
 import io.carillon.api.v1.ApiToken;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
@@ -55,7 +55,7 @@ public record UserTokens(MetadataStore store) {
     /** Deletes them below feature level 3, where other nodes would ignore the mark. */
     public void invalidate(List<ApiToken> tokens, String cause) throws Refused {
         for (ApiToken token : tokens) {
-            if (store.features().isAtLeast(FeatureLevel.V3)) {
+            if (store.features().allows(Capability.TOKEN_INVALIDATION)) {
                 update(
                         token,
                         row -> row.setToken(row.getToken().toBuilder().setInvalidated(cause)));

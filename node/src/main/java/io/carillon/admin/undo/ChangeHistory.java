@@ -2,7 +2,7 @@ package io.carillon.admin.undo;
 
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
@@ -61,7 +61,7 @@ public final class ChangeHistory implements AutoCloseable {
 
     private void expire() {
         try {
-            if (store.features().isAtLeast(FeatureLevel.V3) && store.isCurrent()) {
+            if (store.features().allows(Capability.UNDO) && store.isCurrent()) {
                 journal.expire(ENTRIES_MAX);
             }
         } catch (Refused | RuntimeException e) {

@@ -10,7 +10,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.JournalEntry;
 import io.carillon.api.v1.ListChangesResponse;
 import io.carillon.api.v1.RecordedChange;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
@@ -48,11 +48,11 @@ final class Journal {
     }
 
     boolean isEnabled() {
-        return retentionMillis > 0 && store.features().isAtLeast(FeatureLevel.V3);
+        return retentionMillis > 0 && store.features().allows(Capability.UNDO);
     }
 
     void requireEnabled() throws Refused {
-        MetadataCalls.require(store.features(), FeatureLevel.V3, "undo");
+        MetadataCalls.require(store.features(), Capability.UNDO, "undo");
         if (!isEnabled()) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,

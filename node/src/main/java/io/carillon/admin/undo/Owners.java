@@ -11,7 +11,7 @@ import io.carillon.api.v1.GetOwnersResponse;
 import io.carillon.api.v1.OwnerServiceGrpc;
 import io.carillon.api.v1.SetOwnerRequest;
 import io.carillon.api.v1.SetOwnerResponse;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
@@ -43,7 +43,7 @@ final class Owners extends OwnerServiceGrpc.OwnerServiceImplBase implements Reso
     }
 
     private GetOwnersResponse get(List<String> keys) throws Refused {
-        boolean none = !rows.store().features().isAtLeast(FeatureLevel.V3) || rows.isEmpty();
+        boolean none = !rows.store().features().allows(Capability.OWNER_LABELS) || rows.isEmpty();
         return GetOwnersResponse.newBuilder()
                 .addAllOwners(
                         none
@@ -58,7 +58,7 @@ final class Owners extends OwnerServiceGrpc.OwnerServiceImplBase implements Reso
                     Code.INVALID_ARGUMENT,
                     "an owner has 1 to 63 letters, digits and _ . / @ -, and starts with a letter or digit");
         }
-        MetadataCalls.require(rows.store().features(), FeatureLevel.V3, "an owner label");
+        MetadataCalls.require(rows.store().features(), Capability.OWNER_LABELS, "an owner label");
         List<MetadataWrite> writes = new ArrayList<>();
         for (String key : keys(request.getSection(), request.getNamesList())) {
             writes.add(rows.write(key, request.getOwnerBytes()));

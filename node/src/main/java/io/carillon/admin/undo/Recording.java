@@ -5,7 +5,7 @@ import io.carillon.api.ChangeHeader;
 import io.carillon.api.Refused;
 import io.carillon.api.server.Reply;
 import io.carillon.auth.stored.StoredUser;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -62,7 +62,7 @@ public final class Recording {
      */
     public static void before(List<Edit> edits) throws Refused {
         Recording recording = CURRENT.get();
-        if (recording != null && recording.owners.store().features().isAtLeast(FeatureLevel.V3)) {
+        if (recording != null && recording.owners.store().features().allows(Capability.UNDO)) {
             recording.save(edits.stream().filter(Edit::changes).toList());
         }
     }

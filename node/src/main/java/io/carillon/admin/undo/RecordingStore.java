@@ -7,6 +7,7 @@ import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.connector.ConnectorKind;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
@@ -61,7 +62,7 @@ record RecordingStore(MetadataStore store) implements MetadataStore {
 
     private CompletableFuture<Void> record(List<MetadataWrite> writes) {
         try {
-            if (features().isAtLeast(FeatureLevel.V3)) {
+            if (features().allows(Capability.UNDO)) {
                 Recording.before(edits(writes));
             }
             return CompletableFuture.completedFuture(null);

@@ -3,7 +3,7 @@ package io.carillon.admin.user;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AccessChange;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
@@ -25,7 +25,7 @@ record GlobalRows(MetadataStore store, DryRuns dryRuns) {
 
     Row read(MetadataTable table, String key) throws Refused {
         Optional<MetadataRow> found =
-                store.features().isAtLeast(FeatureLevel.V2)
+                store.features().allows(Capability.METADATA_STORE)
                         ? MetadataCalls.await(store.get(table, key))
                         : Optional.empty();
         return found.map(row -> new Row(row.value(), row.revision())).orElse(new Row(null, 0));
@@ -34,7 +34,9 @@ record GlobalRows(MetadataStore store, DryRuns dryRuns) {
     AccessChange.Builder change(MetadataTable table, String key, boolean dryRun, Edit edit)
             throws Refused {
         MetadataCalls.require(
-                store.features(), FeatureLevel.V2, "changing groups, ACL rules or access settings");
+                store.features(),
+                Capability.METADATA_STORE,
+                "changing groups, ACL rules or access settings");
         try {
             return Conflicts.retry(() -> changeOnce(table, key, dryRun, edit));
         } catch (MetadataException e) {

@@ -7,7 +7,7 @@ import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.ApiToken;
 import io.carillon.auth.stored.AccessTables;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ record NewNames(MetadataStore store, NodeFanOut nodes, int shards, Map<String, S
         }
         UserTokens tokens = new UserTokens(store);
         List<ApiToken> inherited = tokens.ofPredecessors(Set.copyOf(names));
-        if (!store.features().isAtLeast(FeatureLevel.V3)) {
+        if (!store.features().allows(Capability.TOKEN_INVALIDATION)) {
             // Removing a user deletes its tokens at this level, so these may be meant for the new
             // one.
             inherited.forEach(

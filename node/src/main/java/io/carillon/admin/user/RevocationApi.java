@@ -22,7 +22,7 @@ import io.carillon.api.v1.RevokeUserResponse;
 import io.carillon.api.v1.User;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredUser;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
@@ -187,7 +187,7 @@ final class RevocationApi extends RevocationServiceImplBase {
             throw UserChecks.invalid("a user name needs 1 to 1,024 characters");
         }
         try {
-            MetadataCalls.require(store.features(), FeatureLevel.V3, "revoking a user");
+            MetadataCalls.require(store.features(), Capability.REVOCATION, "revoking a user");
         } catch (Refused e) {
             throw new Refused(
                     e.code(), e.getMessage() + "; until then use carillonctl ban add --user");

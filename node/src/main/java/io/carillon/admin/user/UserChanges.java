@@ -17,7 +17,7 @@ import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.User;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredUser;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import java.util.ArrayList;
@@ -266,7 +266,7 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
         }
         List<String> lagging = List.of();
         // Otherwise this waits for the name's reuse, so that a restored user keeps its tokens.
-        if (inFile || !users.store().features().isAtLeast(FeatureLevel.V3)) {
+        if (inFile || !users.store().features().allows(Capability.TOKEN_INVALIDATION)) {
             if (inFile) {
                 users.checkFile(name);
             }

@@ -14,7 +14,7 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.FileEdit;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredUser;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
@@ -37,11 +37,12 @@ record UserRepository(
     private static final int EDITS_PRUNED = 1_000;
 
     boolean isAvailable() {
-        return store.features().isAtLeast(FeatureLevel.V2);
+        return store.features().allows(Capability.METADATA_STORE);
     }
 
     void requireAvailable() throws Refused {
-        MetadataCalls.require(store.features(), FeatureLevel.V2, "storing users in the cluster");
+        MetadataCalls.require(
+                store.features(), Capability.METADATA_STORE, "storing users in the cluster");
     }
 
     UserSnapshot read(String name) throws Refused {
@@ -145,7 +146,9 @@ record UserRepository(
     void requireReadable(List<String> hashes) throws Refused {
         if (hashes.stream().anyMatch(hash -> hash.contains("$either$"))) {
             MetadataCalls.require(
-                    store.features(), FeatureLevel.V3, "a hash without its salt's position");
+                    store.features(),
+                    Capability.UNKNOWN_SALT_POSITION,
+                    "a hash without its salt's position");
         }
     }
 

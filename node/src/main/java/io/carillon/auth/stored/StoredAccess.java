@@ -5,7 +5,7 @@ import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Identity;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.loop.AnyThread;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
@@ -118,7 +118,7 @@ public final class StoredAccess implements AccountCheck {
 
     /** Whether this node knows every change that was acknowledged more than 5 s ago. */
     public boolean isCurrent() {
-        return !store.features().isAtLeast(FeatureLevel.V2) || store.isCurrent();
+        return !store.features().allows(Capability.METADATA_STORE) || store.isCurrent();
     }
 
     @Override

@@ -160,7 +160,7 @@ public record WorkQueueConfig(
     }
 
     /** Whether release 5675f2ef would ignore a stored definition that has this key. */
-    public static boolean needsLevel3(String name, String path) {
+    public static boolean isPolicyKey(String name, String path) {
         return Stream.of(WHEN_FULL, RETRY_DELAY, RETRY_DELAY_MAX, USERS, GROUPS)
                 .anyMatch(key -> key.path(name).equals(path));
     }

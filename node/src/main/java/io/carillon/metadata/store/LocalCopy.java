@@ -98,7 +98,7 @@ public final class LocalCopy {
 
     /** Makes a level durable on this node, then puts it into effect. Blocks on the disk. */
     public void adoptLevel(int level) {
-        if (features.isAtLeast(level)) {
+        if (features.current() >= level) {
             return;
         }
         markDataDirectory.accept(level);

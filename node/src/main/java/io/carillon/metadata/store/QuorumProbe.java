@@ -1,7 +1,7 @@
 package io.carillon.metadata.store;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.store.MetadataMessage.Heads;
 import io.carillon.metadata.store.MetadataMessage.Probe;
 import java.util.Collections;
@@ -41,7 +41,7 @@ final class QuorumProbe {
         peers.members()
                 .forEach(
                         (node, level) -> {
-                            if (level >= FeatureLevel.V2) {
+                            if (level >= Capability.METADATA_STORE.level()) {
                                 peers.send(node, probe);
                             } else { // an older release is a member only before the first write
                                 count(

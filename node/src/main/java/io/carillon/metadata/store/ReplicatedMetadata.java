@@ -2,6 +2,7 @@ package io.carillon.metadata.store;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
@@ -307,7 +308,8 @@ public final class ReplicatedMetadata implements MetadataStore, AutoCloseable {
                 (running, deadline) -> {
                     features()
                             .require(
-                                    FeatureLevel.V2, "changing " + batch.getFirst().table().name());
+                                    Capability.METADATA_STORE,
+                                    "changing " + batch.getFirst().table().name());
                     return running.write(shard, atomic, batch, deadline);
                 });
     }

@@ -1,6 +1,7 @@
 package io.carillon.metadata.store;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.store.MetadataMessage.Failed;
@@ -70,7 +71,8 @@ final class ShardClient {
         }
         NodeId leader = peers.remoteLeader(shard);
         if (leader != null
-                && peers.members().getOrDefault(leader, FeatureLevel.V2) < FeatureLevel.V2) {
+                && peers.members().getOrDefault(leader, FeatureLevel.LATEST)
+                        < Capability.METADATA_STORE.level()) {
             // An older release leads only before the first write.
             return CompletableFuture.completedFuture(Version.NONE);
         }

@@ -6,6 +6,7 @@ import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
@@ -287,7 +288,7 @@ public final class ConnectedStage implements Stage {
             willWithdrawn |= losesWill;
             // Only explain and dry runs need these topics, which is not worth a reconnect.
             boolean readsOtherTopics =
-                    broker.features().shards().atLevel3()
+                    broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
                             && !Objects.equals(
                                     identity.grant().subscribe(), before.grant().subscribe());
             if (losesWill
@@ -301,7 +302,8 @@ public final class ConnectedStage implements Stage {
 
     /** The shard publishes the will if this node fails, and applies limits by group. */
     private void renewAtShard() {
-        if (broker.features().shards().atLevel3() || !broker.sessions().leadersChange()) {
+        if (broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
+                || !broker.sessions().leadersChange()) {
             broker.sessions()
                     .execute(
                             client.id(),

@@ -1,6 +1,7 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
@@ -173,7 +174,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
             if (bursts != null
                     && packet.qos().acknowledged()
                     && bursts.completesBurst(connection.deliveryLoop().loop().ticker())
-                    && features.atLevel3()) {
+                    && features.allows(Capability.GROWING_WINDOW)) {
                 allowWindow();
             }
         } else {
@@ -195,7 +196,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     private boolean isWithholdable(Publish packet) {
-        return packet.qos().acknowledged() && features.atLevel3();
+        return packet.qos().acknowledged() && features.allows(Capability.WITHHELD_MESSAGES);
     }
 
     private boolean needsNextPass(Topic topic) {

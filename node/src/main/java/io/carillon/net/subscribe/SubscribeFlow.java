@@ -5,6 +5,7 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -112,7 +113,8 @@ public final class SubscribeFlow {
             }
         }
         boolean leaderSupportsIt =
-                broker.features().shards().atLevel3() || !broker.sessions().leadersChange();
+                broker.features().shards().allows(Capability.SUBSCRIBE_IF_ABSENT)
+                        || !broker.sessions().leadersChange();
         return new SubscribeCommand(1, items, leaderSupportsIt);
     }
 

@@ -160,8 +160,8 @@ public final class ClusterCore {
     }
 
     /** Times deliveries across nodes. It reads the real clock, so the simulator omits it. */
-    void timeDeliveries(BooleanSupplier level3) {
-        peers.clocks().start(loop, ends.dispatcher(), level3);
+    void timeDeliveries(BooleanSupplier enabled) {
+        peers.clocks().start(loop, ends.dispatcher(), enabled);
     }
 
     /** The numbers of this node as one of several; any thread. */

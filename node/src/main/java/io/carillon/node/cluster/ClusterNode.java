@@ -38,6 +38,7 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.BrokerMetrics;
@@ -307,7 +308,7 @@ public final class ClusterNode implements Deployment {
             throws StartException {
         return onLoop(
                 () -> {
-                    core.timeDeliveries(shards.features().level3());
+                    core.timeDeliveries(shards.features().gate(Capability.PEER_CLOCKS));
                     return core.serve(shards, eventLoops, publisher);
                 });
     }
@@ -351,7 +352,7 @@ public final class ClusterNode implements Deployment {
                 new StoredBootstrapRecord(store, ClusterCore.SPACE).held(),
                 setup.core().placement().voter(),
                 log);
-        CompletableFuture<Void> finalized = features.reached(FeatureLevel.V3);
+        CompletableFuture<Void> finalized = features.reached(Capability.LINKED_MEMBERSHIP);
         MemberSettings settings = setup.member(links.address().getPort());
         ClusterMember joining;
         try {

@@ -92,11 +92,7 @@ final class MetadataProtocol implements MetadataPeers {
         int level = metadata.features().current();
         if (level > FeatureLevel.INITIAL) {
             members.requireFeatureLevel(level);
-            host.links()
-                    .requireVersion(
-                            level == FeatureLevel.V2
-                                    ? Versions.FEATURE_LEVEL_2
-                                    : Versions.FEATURE_LEVEL_3);
+            host.links().requireVersion(Versions.supporting(level));
         }
         var _ =
                 metadata.features()

@@ -9,6 +9,7 @@ import io.carillon.delivery.PublishReceipt;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -278,7 +279,9 @@ public final class PublishDispatcher implements ShardDelivery {
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
         // Shards of older releases rely on the backpressure that counting every copy causes.
         PendingDelivery.Copies copies =
-                whole != null && match.length > 2 && shards.features().atLevel3()
+                whole != null
+                                && match.length > 2
+                                && shards.features().allows(Capability.SHARED_COPY_ACCOUNTING)
                         ? new PendingDelivery.Copies()
                         : null;
         for (LoopTargets each : match) {

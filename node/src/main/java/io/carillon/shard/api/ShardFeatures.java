@@ -1,13 +1,15 @@
 package io.carillon.shard.api;
 
+import io.carillon.metadata.Capability;
 import io.carillon.stream.StreamCatalog;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The opt-in features that the router and the shards implement.
  *
  * @param presence whether new connections of this node get events; depends on the feature level
- * @param level3 whether the formats of feature level 3 may be written and sent
+ * @param capabilities what the feature level allows at the moment
  * @param reserveBytes {@code mqtt.queue.reserveBytes}
  */
 public record ShardFeatures(
@@ -16,7 +18,7 @@ public record ShardFeatures(
         boolean sparkplug,
         SharedSettings shared,
         DeclaredQueues workQueues,
-        BooleanSupplier level3,
+        Predicate<Capability> capabilities,
         long reserveBytes,
         StreamCatalog streams,
         Provenance provenance) {
@@ -31,7 +33,7 @@ public record ShardFeatures(
             boolean sparkplug,
             SharedSettings shared,
             DeclaredQueues workQueues) {
-        this(delayed, presence, sparkplug, shared, workQueues, () -> true);
+        this(delayed, presence, sparkplug, shared, workQueues, _ -> true);
     }
 
     /** With the default reserve. */
@@ -41,8 +43,8 @@ public record ShardFeatures(
             boolean sparkplug,
             SharedSettings shared,
             DeclaredQueues workQueues,
-            BooleanSupplier level3) {
-        this(delayed, presence, sparkplug, shared, workQueues, level3, 1L << 30);
+            Predicate<Capability> capabilities) {
+        this(delayed, presence, sparkplug, shared, workQueues, capabilities, 1L << 30);
     }
 
     /** Without streams or provenance. */
@@ -52,7 +54,7 @@ public record ShardFeatures(
             boolean sparkplug,
             SharedSettings shared,
             DeclaredQueues workQueues,
-            BooleanSupplier level3,
+            Predicate<Capability> capabilities,
             long reserveBytes) {
         this(
                 delayed,
@@ -60,7 +62,7 @@ public record ShardFeatures(
                 sparkplug,
                 shared,
                 workQueues,
-                level3,
+                capabilities,
                 reserveBytes,
                 StreamCatalog.of(),
                 Provenance.OFF);
@@ -73,7 +75,7 @@ public record ShardFeatures(
                 sparkplug,
                 shared,
                 workQueues,
-                level3,
+                capabilities,
                 reserveBytes,
                 catalog,
                 provenance);
@@ -86,13 +88,18 @@ public record ShardFeatures(
                 sparkplug,
                 shared,
                 workQueues,
-                level3,
+                capabilities,
                 reserveBytes,
                 streams,
                 stamps);
     }
 
-    public boolean atLevel3() {
-        return level3.getAsBoolean();
+    public boolean allows(Capability capability) {
+        return capabilities.test(capability);
+    }
+
+    /** For a part that needs only one capability. */
+    public BooleanSupplier gate(Capability capability) {
+        return () -> allows(capability);
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.QueueLimits;
 import java.util.Map;
@@ -123,7 +124,7 @@ public record ShardSettings(
 
     /** Whether every shard leader records each rejection of a numbered message. */
     public boolean recordsRejections() {
-        return features.atLevel3();
+        return features.allows(Capability.RECORDED_REJECTIONS);
     }
 
     public ShardSettings with(ShardFeatures enabled) {

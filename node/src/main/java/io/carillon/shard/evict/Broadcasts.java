@@ -1,5 +1,6 @@
 package io.carillon.shard.evict;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.BroadcastRow;
 import io.carillon.record.PinnedMessage;
@@ -127,7 +128,8 @@ final class Broadcasts {
                         && HeldAcknowledgements.appliesTo(publication);
         Message message = publication.message();
         PinnedMessage pinned =
-                message.bytes() >= OWN_BLOCK_BYTES_MIN && shard.settings().features().atLevel3()
+                message.bytes() >= OWN_BLOCK_BYTES_MIN
+                                && shard.settings().features().allows(Capability.PINNED_BROADCASTS)
                         ? shard.queues().pin(message)
                         : null;
         BroadcastRow broadcast =

@@ -1,5 +1,6 @@
 package io.carillon.shard.evict;
 
+import io.carillon.metadata.Capability;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
@@ -40,7 +41,7 @@ public final class Evictor {
     private final LinkedHashSet<Client> reloaded = new LinkedHashSet<>();
 
     /** Offline sessions that can be evicted once the upgrade is finalized. */
-    private final Set<Client> awaitingLevel3 = new LinkedHashSet<>();
+    private final Set<Client> awaitingFinalize = new LinkedHashSet<>();
 
     /** Numbers of sessions that may still be in the summary. */
     private final Deque<Long> ended = new ArrayDeque<>();
@@ -66,7 +67,7 @@ public final class Evictor {
     /** The client has connected, or its session has ended. */
     public void exclude(Client client) {
         offline.remove(client);
-        awaitingLevel3.remove(client);
+        awaitingFinalize.remove(client);
         reloaded.remove(client);
     }
 
@@ -117,8 +118,9 @@ public final class Evictor {
 
     private @Nullable List<Fingerprint> filtersIfEvictable(Client client) {
         DurableSession session = client.requireSubscriber().session();
-        if (needsLevel3(session) && !shard.settings().features().atLevel3()) {
-            awaitingLevel3.add(client);
+        if (needsExtendedEviction(session)
+                && !shard.settings().features().allows(Capability.EXTENDED_EVICTION)) {
+            awaitingFinalize.add(client);
             return null;
         }
         return shard.settings().sessions().isEvictable(session.row())
@@ -127,7 +129,7 @@ public final class Evictor {
                 : null;
     }
 
-    private boolean needsLevel3(DurableSession session) {
+    private boolean needsExtendedEviction(DurableSession session) {
         return session.subscriptions().size() > SummaryPage.SHORT_FILTERS_MAX
                 || session.row().hasWill()
                 || (shard.settings().sessions().userBytesMax() > 0
@@ -142,9 +144,10 @@ public final class Evictor {
 
     /** Starts a batch if one is due; the next follows when it is done. */
     void run() {
-        if (!awaitingLevel3.isEmpty() && shard.settings().features().atLevel3()) {
-            awaitingLevel3.forEach(offline::addFirst);
-            awaitingLevel3.clear();
+        if (!awaitingFinalize.isEmpty()
+                && shard.settings().features().allows(Capability.EXTENDED_EVICTION)) {
+            awaitingFinalize.forEach(offline::addFirst);
+            awaitingFinalize.clear();
         }
         int excess = offline.size() - shard.settings().sessions().offlineMax().getAsInt();
         if (running || (excess <= 0 && ended.isEmpty()) || !mayWrite()) {

@@ -1,6 +1,7 @@
 package io.carillon.shard.queue;
 
 import io.carillon.loop.NamedTask;
+import io.carillon.metadata.Capability;
 import io.carillon.record.ExpiryMark;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
@@ -43,7 +44,7 @@ public final class MessageExpiry implements NamedTask {
         this.evicted = evicted;
         this.scheduler = scheduler;
         this.marks = shard.queues().expiries();
-        marks.storeWhen(shard.settings().features()::atLevel3);
+        marks.storeWhen(shard.settings().features().gate(Capability.STORED_EXPIRY_MARKS));
     }
 
     /** Called about once a second. */

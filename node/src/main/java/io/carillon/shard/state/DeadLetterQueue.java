@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
@@ -52,7 +53,9 @@ public record DeadLetterQueue(
             }
         }
         // An earlier release would replay the job with the reason still in it.
-        boolean bare = origin == Origin.WORK_QUEUE && !shard.settings().features().atLevel3();
+        boolean bare =
+                origin == Origin.WORK_QUEUE
+                        && !shard.settings().features().allows(Capability.DEAD_LETTER_REASONS);
         add(
                 bare ? message : new RejectedMessage(message, shard.now(), reason, origin).encode(),
                 qos,

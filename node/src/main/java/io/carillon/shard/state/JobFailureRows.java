@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.metadata.Capability;
 import io.carillon.record.JobFailures;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.store.FeatureKeys;
@@ -47,7 +48,7 @@ public record JobFailureRows(ShardContext shard, long session) {
     }
 
     private void write(long seq, byte @Nullable [] value) {
-        if (!shard.settings().features().atLevel3()) {
+        if (!shard.settings().features().allows(Capability.STORED_JOB_FAILURES)) {
             return;
         }
         shard.journal()

@@ -1,6 +1,7 @@
 package io.carillon.shard.state;
 
 import io.carillon.budget.DiskBudget;
+import io.carillon.metadata.Capability;
 import io.carillon.record.LoanRow;
 import io.carillon.record.QueueGap;
 import io.carillon.record.SessionRow;
@@ -93,7 +94,7 @@ public final class Loans {
         return outbox.limits().overflow().borrows()
                 && queue.kind() == QueueKind.CLIENT
                 && budget.exists()
-                && settings.features().atLevel3()
+                && settings.features().allows(Capability.DISK_BUDGET)
                 && outbox.messages() < MESSAGES_MAX
                 && (protectedFill < 1 || !queue.isProtected())
                 && (loans.size() < Math.min(LOANS_MAX, settings.memoryBytesMax() / LOAN_HEAP_BYTES)

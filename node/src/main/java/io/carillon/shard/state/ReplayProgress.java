@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ReplayCursor;
@@ -36,7 +37,7 @@ public final class ReplayProgress {
 
     /** False below feature level 3, where all cursors stay in memory. */
     public boolean isEnabled() {
-        return shard.settings().features().atLevel3();
+        return shard.settings().features().allows(Capability.STORED_RETAINED_REPLAY);
     }
 
     public boolean isSaved() {

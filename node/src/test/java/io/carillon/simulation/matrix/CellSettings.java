@@ -125,7 +125,7 @@ final class CellSettings {
                         cell.receiver() == Receiver.WORK_QUEUE
                                 ? DeclaredQueues.of(WorkQueueSpec.of(queue, CellSettings::shardOf))
                                 : DeclaredQueues.of(),
-                        () -> true,
+                        _ -> true,
                         cell.condition() == Condition.RESERVE_FULL ? payloadBytes(cell) : 1 << 20)
                 .withProvenance(
                         new Provenance(

@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 
 /** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
 public record Versions(int min, int max) {
-    public static final Versions OURS = new Versions(2, 7);
+    public static final Versions OURS = new Versions(2, 8);
 
     /** From this version on large frames go in parts, so that any size is taken. */
     public static final int PARTS = 3;
@@ -15,11 +15,15 @@ public record Versions(int min, int max) {
     /** From this version on nodes exchange health reports. */
     public static final int HEALTH = 5;
 
-    /** From this version on a node supports feature level 2. */
-    public static final int FEATURE_LEVEL_2 = 6;
-
-    /** From this version on a node supports feature level 3. */
-    public static final int FEATURE_LEVEL_3 = 7;
+    /** The first version whose nodes support a feature level. */
+    public static int supporting(int featureLevel) {
+        return switch (featureLevel) {
+            case 2 -> 6;
+            case 3 -> 7;
+            case 4 -> 8;
+            default -> throw new IllegalArgumentException("feature level " + featureLevel);
+        };
+    }
 
     public OptionalInt highestCommon(Versions other) {
         int common = Math.min(max, other.max);

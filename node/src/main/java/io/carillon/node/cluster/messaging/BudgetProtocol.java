@@ -9,6 +9,7 @@ import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.shard.Shards;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public final class BudgetProtocol {
         loop.schedule(
                 own == null || own.shards().isEmpty() ? IDLE_MILLIS : BORROWING_MILLIS,
                 this::exchange);
-        if (own != null && shards.features().atLevel3()) {
+        if (own != null && shards.features().allows(Capability.DISK_BUDGET)) {
             sender.tellAll(Delivery.URGENT, PeerMessageType.BUDGET, own.encode());
             reports.keySet().removeIf(node -> !sender.isThere(node));
             budget.setCluster(

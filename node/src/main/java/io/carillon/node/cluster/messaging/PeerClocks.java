@@ -29,7 +29,7 @@ public final class PeerClocks {
     }
 
     /** Below feature level 3 nothing is measured, so no arrival time is sent. */
-    public void start(Loop loop, PeerMessageDispatcher dispatcher, BooleanSupplier level3) {
+    public void start(Loop loop, PeerMessageDispatcher dispatcher, BooleanSupplier enabled) {
         dispatcher.onQuestion(
                 PeerMessageType.CLOCK,
                 (_, request) ->
@@ -39,12 +39,12 @@ public final class PeerClocks {
                                         .array()));
         dispatcher.onDown(offsets::remove);
         dispatcher.onUp((peer, _) -> offsets.remove(peer));
-        poll(loop, level3);
+        poll(loop, enabled);
     }
 
-    private void poll(Loop loop, BooleanSupplier level3) {
-        loop.schedule(INTERVAL_MILLIS, () -> poll(loop, level3));
-        if (level3.getAsBoolean()) {
+    private void poll(Loop loop, BooleanSupplier enabled) {
+        loop.schedule(INTERVAL_MILLIS, () -> poll(loop, enabled));
+        if (enabled.getAsBoolean()) {
             sender.others().forEach(this::measure);
         }
     }

@@ -5,7 +5,7 @@ import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
-import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.peers.retained.ProbeCodec;
@@ -71,7 +71,7 @@ public final class RetainedProtocol implements RetainedSource {
 
     @Override
     public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
-        if (host.features().isAtLeast(FeatureLevel.V2)) {
+        if (host.features().allows(Capability.RETAINED_LOCATOR)) {
             locator.read(query, sink);
         } else {
             reader.read(query, sink);

@@ -1,0 +1,56 @@
+package io.carillon.metadata;
+
+/**
+ * A format or behaviour that older releases don't support, and the feature level that enables it.
+ *
+ * <p>Standalone nodes need the gate too for anything that they store, because they can be rolled
+ * back until they are finalized. The level of a released capability never changes.
+ */
+public enum Capability {
+    METADATA_STORE(FeatureLevel.V2),
+    DELAYED_MESSAGES(FeatureLevel.V2),
+    PRESENCE_EVENTS(FeatureLevel.V2),
+    RETAINED_LOCATOR(FeatureLevel.V2),
+    SESSION_EVICTION(FeatureLevel.V2),
+    SINK_STATE_IN_METADATA(FeatureLevel.V2),
+
+    COMPLETE_SHARED_SELECTION(FeatureLevel.V3),
+    SUBSCRIBE_IF_ABSENT(FeatureLevel.V3),
+    DEAD_LETTER_REASONS(FeatureLevel.V3),
+    GROWING_WINDOW(FeatureLevel.V3),
+    DISK_BUDGET(FeatureLevel.V3),
+    /** Eviction despite a pending will, many filters or a per-user limit. */
+    EXTENDED_EVICTION(FeatureLevel.V3),
+    IDENTITY_RENEWAL(FeatureLevel.V3),
+    /** Members of other Hazelcast clusters, required TLS for Hazelcast, and compact pages. */
+    LINKED_MEMBERSHIP(FeatureLevel.V3),
+    OWNER_LABELS(FeatureLevel.V3),
+    PEER_CLOCKS(FeatureLevel.V3),
+    PINNED_BROADCASTS(FeatureLevel.V3),
+    RECORDED_REJECTIONS(FeatureLevel.V3),
+    REVOCATION(FeatureLevel.V3),
+    /** Copies of a message for several shards count once towards a publisher's backpressure. */
+    SHARED_COPY_ACCOUNTING(FeatureLevel.V3),
+    STORED_BRIDGE_PREFIX(FeatureLevel.V3),
+    STORED_EXPIRY_MARKS(FeatureLevel.V3),
+    STORED_JOB_FAILURES(FeatureLevel.V3),
+    STORED_RETAINED_REPLAY(FeatureLevel.V3),
+    STREAMS(FeatureLevel.V3),
+    TOKEN_INVALIDATION(FeatureLevel.V3),
+    TOKEN_ISSUER_ALIASES(FeatureLevel.V3),
+    UNDO(FeatureLevel.V3),
+    UNKNOWN_SALT_POSITION(FeatureLevel.V3),
+    WITHHELD_MESSAGES(FeatureLevel.V3),
+    WORK_QUEUE_POLICIES(FeatureLevel.V3),
+    ;
+
+    private final int level;
+
+    Capability(int level) {
+        this.level = level;
+    }
+
+    public int level() {
+        return level;
+    }
+}
