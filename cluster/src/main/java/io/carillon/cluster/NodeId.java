@@ -1,5 +1,9 @@
 package io.carillon.cluster;
 
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -25,5 +29,12 @@ public record NodeId(String name) implements Comparable<NodeId> {
     @Override
     public String toString() {
         return name;
+    }
+
+    /**
+     * An immutable copy whose order, unlike that of {@link Set#copyOf}, is the same in every JVM.
+     */
+    public static Set<NodeId> sorted(Collection<NodeId> nodes) {
+        return Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
 }

@@ -1,7 +1,8 @@
 package io.carillon.auth;
 
 import io.carillon.loop.AnyThread;
-import java.util.UUID;
+import java.util.HexFormat;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /**
@@ -16,8 +17,10 @@ public final class AssignedClientId {
     private AssignedClientId() {}
 
     /** A new one. */
-    public static String create() {
-        return START + UUID.randomUUID().toString().replace("-", "");
+    public static String create(RandomGenerator random) {
+        byte[] bytes = new byte[16];
+        random.nextBytes(bytes);
+        return START + HexFormat.of().formatHex(bytes);
     }
 
     public static boolean isAssigned(String clientId) {

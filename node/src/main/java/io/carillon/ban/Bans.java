@@ -2,6 +2,7 @@ package io.carillon.ban;
 
 import io.carillon.auth.BanCheck;
 import io.carillon.loop.AnyThread;
+import io.carillon.loop.Background;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +47,14 @@ public final class Bans implements BanCheck, AutoCloseable {
     private final LegacyBans legacy;
     private final BanIndex index;
     private final TimeOfDay clock;
-    private final Executor background;
+    private final Background background;
     private final List<Consumer<Ban>> listeners = new CopyOnWriteArrayList<>();
     private volatile long cleanedMillis;
     private volatile boolean loaded;
     private volatile boolean closed;
 
-    private Bans(MetadataStore metadata, LegacyBans legacy, TimeOfDay clock, Executor background) {
+    private Bans(
+            MetadataStore metadata, LegacyBans legacy, TimeOfDay clock, Background background) {
         this.metadata = metadata;
         this.legacy = legacy;
         this.index = new BanIndex(clock);
@@ -72,7 +73,7 @@ public final class Bans implements BanCheck, AutoCloseable {
             Store store,
             Space space,
             TimeOfDay clock,
-            Executor background) {
+            Background background) {
         Bans bans = new Bans(metadata, new LegacyBans(store, space), clock, background);
         bans.refresh(bans.legacy.byKey().keySet(), background);
         metadata.watch(TABLE, keys -> bans.refresh(keys, background));
@@ -175,9 +176,7 @@ public final class Bans implements BanCheck, AutoCloseable {
                                         LOG.warn(
                                                 "can't move this node's bans to the metadata store yet; they stay in effect: {}",
                                                 failure.getMessage());
-                                        CompletableFuture.delayedExecutor(
-                                                        10, TimeUnit.SECONDS, background)
-                                                .execute(this::migrate);
+                                        background.schedule(10_000, this::migrate);
                                     } else if (accepted.contains(false)) {
                                         migrate();
                                     } else {

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -27,6 +28,7 @@ public final class Flapping implements Consumer<String> {
     private static final int ID_CHARS_MAX = 1_024;
 
     private final Bans bans;
+    private final Executor background;
     private final InstantSource clock;
     private final LongSupplier monotonicMillis;
     private final int connectsMax;
@@ -53,12 +55,14 @@ public final class Flapping implements Consumer<String> {
      */
     public Flapping(
             Bans bans,
+            Executor background,
             InstantSource clock,
             LongSupplier monotonicMillis,
             int connectsMax,
             long withinMillis,
             long banMillis) {
         this.bans = bans;
+        this.background = background;
         this.clock = clock;
         this.monotonicMillis = monotonicMillis;
         this.connectsMax = connectsMax;
@@ -76,7 +80,7 @@ public final class Flapping implements Consumer<String> {
     public void accept(String clientId) {
         if (connectsMax > 0 && clientId.length() <= ID_CHARS_MAX && isOneTooMany(clientId)) {
             banned.increment();
-            Thread.startVirtualThread(() -> ban(clientId));
+            background.execute(() -> ban(clientId));
         }
     }
 

@@ -62,7 +62,7 @@ public record MemoryBudget(
     }
 
     /** Divides what is left beside a heap of that size. */
-    static MemoryBudget of(long totalBytes, long heapBytes) {
+    public static MemoryBudget of(long totalBytes, long heapBytes) {
         long left = Math.max(0, totalBytes - heapBytes - FIXED_BYTES);
         long buffers =
                 Math.max(BUFFER_BYTES_MIN, Math.max(left / BUFFERS_PART, left - SMALL_BYTES));

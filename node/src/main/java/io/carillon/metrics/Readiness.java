@@ -56,6 +56,10 @@ public final class Readiness {
         return cluster.get();
     }
 
+    public boolean isReady() {
+        return reasons.isEmpty();
+    }
+
     /** Why the node is not ready; empty if it is. */
     public List<String> reasons() {
         return List.copyOf(reasons.values());

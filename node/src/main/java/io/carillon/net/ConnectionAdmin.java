@@ -13,8 +13,8 @@ import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.publish.PublishTarget;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ public final class ConnectionAdmin {
      */
     public CompletableFuture<List<ConnectionInfo>> describe(
             List<String> clientIds, Predicate<Subscription> subscriptions) {
-        Map<EventLoopDelivery, List<ConnectedStage>> byLoop = new HashMap<>();
+        Map<EventLoopDelivery, List<ConnectedStage>> byLoop = new LinkedHashMap<>();
         for (String clientId : clientIds) {
             ConnectedStage client = open.client(clientId);
             if (client != null) {

@@ -3,6 +3,7 @@ package io.carillon.net;
 import io.carillon.admission.Admission;
 import io.carillon.auth.Access;
 import io.carillon.loop.AnyThread;
+import io.carillon.loop.Background;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.connect.ConnectedStage;
@@ -12,9 +13,9 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.security.SecureRandom;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** Makes the connections of all listeners and knows those that are open. */
 @AnyThread
@@ -23,7 +24,7 @@ public final class ConnectionFactory {
     private final OpenConnections open;
 
     public ConnectionFactory(Broker broker) {
-        this(broker, 0, _ -> {});
+        this(broker, 0, _ -> {}, new SecureRandom());
     }
 
     /**
@@ -31,9 +32,14 @@ public final class ConnectionFactory {
      *
      * @param connectionsPerUserMax 0 for no limit
      * @param letIn hears the id of each client that is let in, on its event loop
+     * @param random for assigned client IDs, which must be unguessable
      */
-    public ConnectionFactory(Broker broker, int connectionsPerUserMax, Consumer<String> letIn) {
-        this(broker, new OpenConnections(connectionsPerUserMax, letIn));
+    public ConnectionFactory(
+            Broker broker,
+            int connectionsPerUserMax,
+            Consumer<String> letIn,
+            RandomGenerator random) {
+        this(broker, new OpenConnections(connectionsPerUserMax, letIn, random));
     }
 
     private ConnectionFactory(Broker broker, OpenConnections open) {
@@ -104,9 +110,8 @@ public final class ConnectionFactory {
      * Turns the connected members of a newly declared group into its workers. They first stay
      * members for a moment, so that the group misses nothing while its queue opens.
      */
-    public void workQueuesChanged() {
-        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Thread::startVirtualThread)
-                .execute(() -> open.forEachClient(ConnectedStage::followWorkQueues));
+    public void workQueuesChanged(Background timer) {
+        timer.schedule(2_000, () -> open.forEachClient(ConnectedStage::followWorkQueues));
     }
 
     /**

@@ -4,35 +4,21 @@ import io.carillon.admin.backup.LastBackup;
 import io.carillon.admin.health.HealthMonitor;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
-import io.carillon.ban.Ban;
-import io.carillon.ban.Flapping;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
-import io.carillon.config.auth.AclKeys;
-import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
-import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.MqttKeys;
-import io.carillon.config.node.NodeKeys;
-import io.carillon.config.node.SysKeys;
 import io.carillon.loop.AnyThread;
-import io.carillon.loop.GuardedClock;
-import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
-import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.connection.Compatibility;
-import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.Listeners;
-import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.sn.SnCounts;
@@ -40,6 +26,7 @@ import io.carillon.node.certificate.NodeCertificates;
 import io.carillon.node.certificate.OutboundCertificates;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.Environment;
 import io.carillon.node.guard.HeapPressure;
 import io.carillon.node.guard.MemoryRelease;
 import io.carillon.node.guard.OverloadGuard;
@@ -53,7 +40,6 @@ import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.StreamMetrics;
-import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.sink.Sinks;
@@ -102,7 +88,7 @@ public final class Broker implements AutoCloseable {
         config.notes().forEach(note -> LOG.info("{}", note));
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
         try {
-            this.listeners = wire(parts.add("store", store.get()), logLinesLost);
+            this.listeners = wire(new SystemEnvironment(config, store), logLinesLost);
         } catch (ListenException e) {
             parts.close();
             throw new StartException(Objects.toString(e.getMessage()));
@@ -146,10 +132,10 @@ public final class Broker implements AutoCloseable {
         return new Broker(config, Core::storeInMemory, () -> 0);
     }
 
-    private Listeners wire(Store store, LongSupplier logLinesLost)
+    private Listeners wire(Environment environment, LongSupplier logLinesLost)
             throws ListenException, StartException {
         ListenCounts listenCounts = new ListenCounts();
-        Core core = Core.start(effective, store, parts, listenCounts.refusals());
+        Core core = Core.start(effective, environment, parts, listenCounts.refusals());
         stored = core.stored();
         Deployment deployment = core.deployment();
         decommission = deployment::decommissionIfRemoved;
@@ -157,25 +143,8 @@ public final class Broker implements AutoCloseable {
         IoLoops ioLoops = core.ioLoops();
 
         // Connections, as listeners will make them.
-        SysPublisher sys =
-                new SysPublisher(
-                        core.shards().features().provenance(),
-                        config.get(ClusterKeys.ENABLED)
-                                ? Optional.of(config.get(NodeKeys.NAME))
-                                : Optional.empty());
-        Flapping flapping =
-                new Flapping(
-                        core.bans(),
-                        core.time(),
-                        GuardedClock.MONOTONIC_MILLIS,
-                        config.get(MqttKeys.FLAPPING_CONNECTS),
-                        config.get(MqttKeys.FLAPPING_WITHIN),
-                        config.get(MqttKeys.FLAPPING_BAN));
-        ConnectionFactory connections =
-                new ConnectionFactory(
-                        core.forClients(config, sys),
-                        config.get(MqttKeys.MAX_CONNECTIONS_PER_USER),
-                        flapping);
+        ClientService clients = new ClientService(core);
+        ConnectionFactory connections = clients.connections();
 
         // What the node tells about itself.
         Bridges bridges = BridgeHostAdapter.bridges(config, connections, core);
@@ -198,40 +167,28 @@ public final class Broker implements AutoCloseable {
                                         core.deliveryLoops())
                                 .start(ioLoops.group()));
         BrokerMetrics.Builder counted =
-                Counters.of(core, connections, listenCounts)
+                clients.counters(listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
                         .read(Metric.LAST_BACKUP, lastBackup::epochSecond)
-                        .read(Metric.FEATURE_LEVEL, core.metadata().features()::current)
-                        .read(Metric.FEATURE_LEVEL_SUPPORTED, () -> FeatureLevel.LATEST)
-                        .read(Metric.METADATA_STALE_SHARDS, core.metadata()::staleShards)
                         .read(Metric.OVERLOAD, () -> overload.relief().value)
-                        .read(Metric.FLAPPING_BANS, flapping::banned)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)
-                        .read(Metric.PUBLISHES_POISON_TOPIC, core.poisonTopics()::rejected)
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
-        if (store instanceof RocksStore disk) {
+        if (core.store() instanceof RocksStore disk) {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
             parts.add("space reclaimer", SpaceReclaimer.start(disk));
-            StoreMetrics.count(counted, disk, core.shards(), config);
+            StoreMetrics.count(counted, disk);
         }
         if (config.admin().enabled()) {
             counted.read(
                     Metric.API_TOKEN_EXPIRY, () -> StoredTokens.earliestExpiry(core.metadata()));
         }
-        Counters.memory(counted, config.memory());
-        LoginMetrics.count(counted, core.access().logins());
+        Counters.buffers(counted);
         Sensors.count(counted, sensorCounts);
         BrokerMetrics metrics = counted.build();
         Telemetry telemetry =
                 parts.add(
                         "telemetry",
-                        Telemetry.start(
-                                config,
-                                metrics,
-                                loops::standing,
-                                core.readiness(),
-                                core.store(),
-                                ioLoops.group()));
+                        Telemetry.start(config, metrics, loops::standing, core.readiness()));
         httpAddress = telemetry.address();
         if (telemetry.page().isPresent()) { // else Micrometer is not needed, and may be missing
             telemetry
@@ -282,10 +239,6 @@ public final class Broker implements AutoCloseable {
                             opened::get);
             adminAddresses = Optional.of(admin.start(parts));
         }
-        if (config.get(SysKeys.INTERVAL) > 0) {
-            long intervalMillis = config.get(SysKeys.INTERVAL);
-            parts.add("$SYS", sys.start(metrics, core.router(), ioLoops.group(), intervalMillis));
-        }
 
         Supplier<CompletableFuture<Void>> sinksReady = SinkHostAdapter.start(sinks, core, parts);
         if (!config.get(ClusterKeys.ENABLED)) { // alone it serves as soon as it listens
@@ -293,40 +246,23 @@ public final class Broker implements AutoCloseable {
         }
 
         // Clients.
-        long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
-        ClientShutdown shutdown =
-                parts.add(
-                        "connections",
-                        new ClientShutdown(connections, ioLoops.group(), timeoutMillis));
-        if (!(deployment instanceof Standalone)) {
-            parts.add(
-                    "leaderships",
-                    () ->
-                            shutdown.paceAfter(
-                                    deployment::drain,
-                                    timeoutMillis - config.get(NodeKeys.SHUTDOWN_DELAY)));
-        }
-        Map<String, ListenerInfo> infos =
-                config.listeners().values().stream()
-                        .collect(
-                                Collectors.toMap(ListenerConfig::name, each -> info(each, config)));
         Listeners open =
-                parts.add(
-                        "listeners",
-                        Listeners.open(
-                                config.listeners().values(),
-                                Limits.listeners(config),
-                                ioLoops,
-                                (listener, _) ->
-                                        connections.newConnection(
-                                                Objects.requireNonNull(infos.get(listener.name()))),
-                                Sensors.gateways(
-                                        config,
-                                        core.deliveryLoops(),
-                                        core.bans(),
-                                        core.time(),
-                                        sensorCounts),
-                                listenCounts));
+                clients.listen(
+                        metrics,
+                        parts,
+                        () ->
+                                Listeners.open(
+                                        config.listeners().values(),
+                                        Limits.listeners(config),
+                                        ioLoops,
+                                        (listener, _) -> clients.newConnection(listener.name()),
+                                        Sensors.gateways(
+                                                config,
+                                                core.deliveryLoops(),
+                                                core.bans(),
+                                                core.time(),
+                                                sensorCounts),
+                                        listenCounts));
         opened.set(open);
         certificates.include(open);
         if (telemetry.page().isPresent()) {
@@ -334,20 +270,9 @@ public final class Broker implements AutoCloseable {
                     List.of(CertificateMetrics.revocationLists(certificates::revocationLists)));
         }
         telemetry.ready(certificates::expiries);
-        parts.add(
-                "readiness",
-                new ShutdownDelay(core.readiness(), config.get(NodeKeys.SHUTDOWN_DELAY)));
+
         parts.add("bridges", bridges.start());
-        core.bans().listen(ban -> expel(ban, connections.admin()));
-        core.access().stored().onRevocation(connections::review);
-        core.connectors().workQueues().listen(connections::workQueuesChanged);
-        if (config.get(ClusterKeys.ENABLED)) {
-            core.access().stored().failFastWhile(core.readiness()::reasons);
-        }
-        deployment.share(core.bans());
-        deployment.join(
-                (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),
-                connections::messagesMissed);
+        clients.join();
         serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();
         return open;
@@ -457,40 +382,5 @@ public final class Broker implements AutoCloseable {
     @Override
     public synchronized void close() {
         parts.close();
-    }
-
-    /** Ends the connections of whoever is banned. */
-    private static void expel(Ban ban, ConnectionAdmin clients) {
-        if (ban.liftedMillis() != 0) {
-            return;
-        }
-        clients.forEach(
-                client -> {
-                    if (ban.isFor(client.clientId(), client.userName(), client.address())) {
-                        clients.disconnect(client.clientId(), "banned: " + ban.reason());
-                    }
-                });
-    }
-
-    private static ListenerInfo info(ListenerConfig listener, CarillonConfig config) {
-        ListenerInfo.Transport transport =
-                switch (listener.type()) {
-                    case MQTT -> ListenerInfo.Transport.TCP;
-                    case MQTTS -> ListenerInfo.Transport.TLS;
-                    case WS -> ListenerInfo.Transport.WEBSOCKET;
-                    case WSS -> ListenerInfo.Transport.SECURE_WEBSOCKET;
-                    case MQTTSN -> ListenerInfo.Transport.UDP;
-                    case MQTTSNS -> ListenerInfo.Transport.DTLS;
-                };
-        return new ListenerInfo(
-                listener.name(),
-                transport,
-                ClientCertificate::of,
-                new Compatibility(
-                        config.usesUserNameAsClientId(listener),
-                        config.find(AuthConfig.CLIENT_ID_PREFIX).orElse(""),
-                        config.get(AclKeys.DROP_DENIED_WILL),
-                        config.get(MqttKeys.QUEUE_PREFIX),
-                        listener.access().ignoreSdkSuffix()));
     }
 }

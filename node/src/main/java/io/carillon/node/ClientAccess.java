@@ -40,6 +40,7 @@ import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.Environment;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
 import io.carillon.watch.Reloadable;
@@ -58,7 +59,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds authentication and authorization from the configuration. */
-final class ClientAccess implements Reloadable, AutoCloseable {
+public final class ClientAccess implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private static final long LOOK_MILLIS = 1_000;
@@ -66,6 +67,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
     private final ShutdownStack parts;
     private final LoginCounts logins = new LoginCounts();
     private final CarillonConfig config;
+    private final InstantSource clock;
     private final StoredAccess stored;
     private final PasswordLogins passwords;
 
@@ -78,6 +80,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
 
     private ClientAccess(
             CarillonConfig config,
+            Environment environment,
             ScheduledExecutorService timer,
             BanCheck bans,
             MetadataStore metadata,
@@ -87,19 +90,33 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         this.bans = bans;
         this.config = config;
         AuthConfig auth = config.auth();
-        InstantSource clock = InstantSource.system();
+        clock = environment.wallClock();
 
-        long begin = System.nanoTime();
+        long begin = environment.nanoTime();
         FailedAttempts failures =
                 new FailedAttempts(
                         auth.failuresMax(),
                         new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
-                        () -> System.nanoTime() - begin,
+                        () -> environment.nanoTime() - begin,
                         logins.heldOff());
 
-        stored = new StoredAccess(metadata, clock);
+        stored =
+                new StoredAccess(
+                        metadata,
+                        clock,
+                        environment.background(),
+                        environment.heapBytes(),
+                        environment.allowsWeakCaches());
         providers = new IdentityProviders(config, failures, stored::requestReview, parts);
-        passwords = new PasswordLogins(config, stored, failures, logins, timer, parts);
+        passwords =
+                new PasswordLogins(
+                        config,
+                        stored,
+                        failures,
+                        logins,
+                        environment.startHashPool(),
+                        timer,
+                        parts);
         webhook =
                 auth.webhook().isPresent()
                         ? Optional.of(
@@ -249,13 +266,14 @@ final class ClientAccess implements Reloadable, AutoCloseable {
      */
     static ClientAccess open(
             CarillonConfig config,
+            Environment environment,
             ScheduledExecutorService timer,
             BanCheck bans,
             MetadataStore metadata)
             throws StartException {
         ShutdownStack parts = new ShutdownStack();
         try {
-            return new ClientAccess(config, timer, bans, metadata, parts);
+            return new ClientAccess(config, environment, timer, bans, metadata, parts);
         } catch (AuthException e) {
             parts.close();
             throw new StartException(String.valueOf(e.getMessage()));
@@ -277,7 +295,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         return new AuthorRights(
                 new OfflineAccess(access),
                 () -> !rules.files().isEmpty() || stored.hasRules(),
-                InstantSource.system());
+                clock);
     }
 
     /** A user as a client whose ID is its name; empty if it is unknown or disabled. */

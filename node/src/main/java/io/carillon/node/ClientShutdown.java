@@ -2,10 +2,12 @@ package io.carillon.node;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionFactory;
+import io.carillon.node.environment.Environment;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * do not all come to another node at once, and fast enough to be through in half of the time for
  * stopping.
  */
-final class ClientShutdown implements AutoCloseable {
+final class ClientShutdown {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
     private static final long STEP_MILLIS = 100;
     private static final int STEP_CONNECTIONS_MIN = 500;
@@ -24,6 +26,7 @@ final class ClientShutdown implements AutoCloseable {
 
     private final ConnectionFactory connections;
     private final EventLoopGroup loops;
+    private final Environment environment;
     private final long stepsMax;
     private int stepMin = STEP_CONNECTIONS_MIN;
 
@@ -32,17 +35,25 @@ final class ClientShutdown implements AutoCloseable {
      *
      * @param timeoutMillis half of it is for telling clients; what is left then is cut off
      */
-    ClientShutdown(ConnectionFactory connections, EventLoopGroup loops, long timeoutMillis) {
+    ClientShutdown(
+            ConnectionFactory connections,
+            EventLoopGroup loops,
+            Environment environment,
+            long timeoutMillis) {
+        this.environment = environment;
         this.connections = connections;
         this.loops = loops;
         this.stepsMax = Math.max(1, timeoutMillis / 2 / STEP_MILLIS);
     }
 
     /** Runs the handover of shards, then lowers the pace as far as the remaining time allows. */
-    void paceAfter(Runnable handover, long budgetMillis) {
-        long start = System.nanoTime();
-        handover.run();
-        long millisLeft = budgetMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    CompletableFuture<?> paceAfter(Supplier<CompletableFuture<?>> handover, long budgetMillis) {
+        long end = environment.monotonicMillis() + budgetMillis;
+        return handover.get()
+                .thenRun(() -> pace(end - environment.monotonicMillis(), budgetMillis));
+    }
+
+    private void pace(long millisLeft, long budgetMillis) {
         // A quarter of the budget stays for leaving the cluster and closing the store.
         long paceMillis = (millisLeft - budgetMillis / 4) * 3 / 4;
         long steps = Math.max(1, Math.min(stepsMax * 3 / 4, paceMillis / STEP_MILLIS));
@@ -53,32 +64,35 @@ final class ClientShutdown implements AutoCloseable {
                         STEP_CONNECTIONS_MIN);
     }
 
-    /** Returns once all clients are gone, or half of the time is over. */
-    @Override
-    public void close() {
+    /** Completes once all clients are gone, or half of the time is over. */
+    CompletableFuture<?> disconnectAll() {
         int clients = connections.openConnections();
         if (clients == 0) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
         int atOnce = Math.max(stepMin, Math.ceilDiv(clients, (int) stepsMax));
         LOG.info("disconnecting {} clients, {} every {} ms", clients, atOnce, STEP_MILLIS);
-        CountDownLatch gone = new CountDownLatch(1);
+        CompletableFuture<Void> gone = new CompletableFuture<>();
         Future<?> steps =
                 loops.scheduleAtFixedRate(
                         () -> step(atOnce, gone), 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
-        try {
-            if (!gone.await(stepsMax * STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("{} clients did not disconnect in time", connections.openConnections());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        steps.cancel(false);
+        return environment
+                .background()
+                .within(stepsMax * STEP_MILLIS, gone)
+                .handle(
+                        (_, late) -> {
+                            if (late != null) {
+                                LOG.warn(
+                                        "{} clients did not disconnect in time",
+                                        connections.openConnections());
+                            }
+                            return steps.cancel(false);
+                        });
     }
 
-    private void step(int atOnce, CountDownLatch gone) {
+    private void step(int atOnce, CompletableFuture<Void> gone) {
         if (connections.openConnections() == 0) {
-            gone.countDown();
+            gone.complete(null);
         } else {
             connections.close(
                     atOnce, ReasonCode.SERVER_SHUTTING_DOWN, "the broker is shutting down");

@@ -1,6 +1,5 @@
 package io.carillon.node;
 
-import io.carillon.admin.Backups;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
@@ -28,6 +27,8 @@ import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterNode;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.DataVolume;
+import io.carillon.node.environment.Environment;
 import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
@@ -45,6 +46,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +63,10 @@ import org.slf4j.LoggerFactory;
  * @param shardDelivery those of publications that leave their event loop
  * @param messages what connections publish goes through it
  */
-record Core(
+public record Core(
+        CarillonConfig config,
+        Environment environment,
+        Optional<DiskGuard> diskGuard,
         Store store,
         String stored,
         TimeOfDay time,
@@ -88,61 +94,74 @@ record Core(
     /**
      * Starts all of it. Blocks on the disk.
      *
-     * @param store of {@link #storeOnDisk} or {@link #storeInMemory}
      * @param parts gets what has to be closed
      * @param refusals counts connections between nodes that were closed since there were too many
      */
-    static Core start(
-            EffectiveConfig effective, Store store, ShutdownStack parts, LongAdder refusals)
+    public static Core start(
+            EffectiveConfig effective,
+            Environment environment,
+            ShutdownStack parts,
+            LongAdder refusals)
             throws StartException, ListenException {
         CarillonConfig config = effective.config();
         // What is durable.
-        boolean onDisk = store instanceof RocksStore;
-        if (onDisk) {
-            Backups.closeToOthers(config.backupDir());
-        }
+        Store store = parts.add("store", environment.openStore());
+        Optional<DataVolume> volume = environment.volume(store);
         int shardCount = config.get(ClusterKeys.SHARDS);
         NodeRecord.check(store, shardCount);
-        GuardedClock time = GuardedClock.system();
+        GuardedClock time = new GuardedClock(environment.wallClock(), environment::monotonicMillis);
         LastKnownTime lastKnown =
-                onDisk ? parts.add("time", LastKnownTime.read(config.dataDir(), time)) : null;
-        ReplicatedMetadata metadata = MetadataSetup.open(config, store, parts);
+                volume.isPresent()
+                        ? parts.add("time", LastKnownTime.read(volume.get(), time, environment))
+                        : null;
+        ReplicatedMetadata metadata = MetadataSetup.open(config, store, volume, environment, parts);
         Connectors connectors = Connectors.open(effective, metadata);
         ConnectorLimits connectorLimits = new ConnectorLimits(config, connectors);
         Bans bans =
                 parts.add(
                         "bans",
                         Bans.open(
-                                metadata,
-                                store,
-                                NodeRecord.SPACE,
-                                time,
-                                Thread::startVirtualThread));
-        int cores = Runtime.getRuntime().availableProcessors();
+                                metadata, store, NodeRecord.SPACE, time, environment.background()));
+        int cores = environment.cores();
         ShardLoops shardLoops =
-                parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount)));
+                parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount), environment));
         int eventLoops =
                 config.get(NodeKeys.EVENT_LOOPS) == 0 ? cores : config.get(NodeKeys.EVENT_LOOPS);
         Readiness readiness = new Readiness();
         Deployment deployment =
                 parts.add(
                         "deployment",
-                        deployment(config, store, metadata, eventLoops, time, readiness, refusals));
-        if (onDisk) {
+                        deployment(
+                                config,
+                                store,
+                                volume,
+                                environment,
+                                metadata,
+                                eventLoops,
+                                time,
+                                readiness,
+                                refusals));
+        parts.addStep("lease", deployment::announceLeaving);
+        if (volume.isPresent()) {
             LOG.info("{}", Durability.promise(config.get(StorageKeys.FSYNC)));
         }
         parts.add("shards", shardLoops::settle);
 
         // Who gets what.
         IoLoops ioLoops =
-                parts.add("event loops", IoLoops.start(eventLoops, config.get(NodeKeys.IO)));
+                parts.add(
+                        "event loops",
+                        environment.startEventLoops(eventLoops, config.get(NodeKeys.IO)));
         LOG.info("{} event loops using {}", eventLoops, ioLoops.transport());
         ClientAccess access =
                 parts.add(
                         "client access",
-                        ClientAccess.open(config, ioLoops.group(), bans, metadata));
+                        ClientAccess.open(config, environment, ioLoops.group(), bans, metadata));
         EventLoopDeliveries deliveryLoops =
-                EventLoopDeliveries.of(ioLoops.group(), config.memory().scaled(INBOX_BYTES_MAX));
+                EventLoopDeliveries.of(
+                        ioLoops.group(),
+                        config.memory().scaled(INBOX_BYTES_MAX),
+                        environment::loopMemory);
         TopicTrie trie = deployment.trie();
         AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ShardMetrics shardMetrics = new ShardMetrics();
@@ -160,14 +179,16 @@ record Core(
                         deployment.retained(all::get),
                         access.rights(),
                         Rehearsal.start(config, time, readiness),
-                        Limits.shards(
-                                        config,
-                                        metadata.features(),
-                                        deployment.reattachMillis(),
-                                        connectorLimits.queues())
-                                .with(
-                                        Features.shards(config, connectors, time)
-                                                .withStreams(DeclaredStreams.of(connectors))),
+                        environment.adjust(
+                                Limits.shards(
+                                                config,
+                                                metadata.features(),
+                                                deployment.reattachMillis(),
+                                                connectorLimits.queues())
+                                        .with(
+                                                Features.shards(config, connectors, time)
+                                                        .withStreams(
+                                                                DeclaredStreams.of(connectors)))),
                         shardMetrics);
         all.set(shards);
         access.access().reserveStreamPrefix(() -> !shards.features().streams().isEmpty());
@@ -183,14 +204,30 @@ record Core(
             lastKnown.keepFrom(deployment.serving());
         }
         String stored = "data in memory";
-        if (store instanceof RocksStore disk) {
+        Optional<DiskGuard> diskGuard = Optional.empty();
+        if (volume.isPresent()) {
             StoredBefore before =
-                    StoredBefore.of(disk, !config.get(ClusterKeys.ENABLED), shardMetrics);
+                    StoredBefore.of(
+                            volume.get(), store, !config.get(ClusterKeys.ENABLED), shardMetrics);
             tell(before, config.dataDir());
             stored = Durability.brief(config.get(StorageKeys.FSYNC)) + "; " + before;
-            parts.add("disk guard", DiskGuard.start(config, disk::diskBytes, shards, readiness));
+            diskGuard =
+                    Optional.of(
+                            parts.add(
+                                    "disk guard",
+                                    DiskGuard.start(
+                                            config,
+                                            volume.get(),
+                                            environment,
+                                            store::diskBytes,
+                                            shards,
+                                            readiness)));
         }
+        parts.add("store watch", watchStore(store, readiness, ioLoops));
         return new Core(
+                config,
+                environment,
+                diskGuard,
                 store,
                 stored,
                 time,
@@ -217,7 +254,7 @@ record Core(
      *
      * @param sys retained messages of the node itself
      */
-    io.carillon.net.connection.Broker forClients(CarillonConfig config, RetainedSource sys) {
+    io.carillon.net.connection.Broker forClients(RetainedSource sys) {
         return new io.carillon.net.connection.Broker(
                 Limits.clients(config),
                 Limits.packets(config),
@@ -235,9 +272,24 @@ record Core(
                 Features.clients(config, shards.features()));
     }
 
+    private static AutoCloseable watchStore(Store store, Readiness readiness, IoLoops loops) {
+        Runnable check =
+                () -> {
+                    String failure = store.failure();
+                    if (failure != null) {
+                        readiness.notReady("store", failure);
+                    }
+                };
+        ScheduledFuture<?> checks =
+                loops.group().scheduleAtFixedRate(check, 0, 1, TimeUnit.SECONDS);
+        return () -> checks.cancel(false);
+    }
+
     private static Deployment deployment(
             CarillonConfig config,
             Store store,
+            Optional<DataVolume> volume,
+            Environment environment,
             ReplicatedMetadata metadata,
             int eventLoops,
             GuardedClock time,
@@ -246,16 +298,19 @@ record Core(
             throws StartException {
         LocalLogSettings settings = Limits.log(config.get(StorageKeys.FSYNC));
         if (!config.get(ClusterKeys.ENABLED)) {
-            if (store instanceof RocksStore) {
+            if (volume.isPresent()) {
                 Standalone.requireOwnData(store, config.dataDir());
-                Backups.adopt(config.dataDir());
+                volume.get().adoptBackup();
             }
-            return new Standalone(config.get(NodeKeys.NAME), store, metadata, settings);
+            return new Standalone(
+                    config.get(NodeKeys.NAME), store, metadata, settings, environment);
         }
         tell(readiness, "this node has not joined its cluster yet");
         return ClusterNode.open(
                 config,
                 store,
+                volume.orElseThrow(),
+                environment,
                 metadata,
                 settings.sync(),
                 eventLoops,
@@ -304,7 +359,7 @@ record Core(
     }
 
     /** All that a node has in its store. */
-    static List<Space> spaces() {
+    public static List<Space> spaces() {
         List<Space> spaces = new ArrayList<>(Spaces.all());
         spaces.add(LocalLog.SPACE);
         spaces.add(RaftLog.SPACE);

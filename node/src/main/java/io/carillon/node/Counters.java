@@ -66,7 +66,7 @@ final class Counters {
         BrokerMetrics.Builder metrics = BrokerMetrics.builder();
         NET.forEach((metric, count) -> metrics.read(metric, () -> deliveryLoops.count(count)));
         traffic(metrics, new TrafficMetrics(deliveryLoops));
-        buffers(metrics);
+
         listening(metrics, listening);
         shards(metrics, shards);
         log(metrics, core.deployment());
@@ -126,7 +126,9 @@ final class Counters {
                                         + shards.subscriptionsTooMany.sum())
                 .read(
                         Metric.CLOCK_AHEAD,
-                        () -> (System.currentTimeMillis() - core.time().millis()) / 1_000)
+                        () ->
+                                (core.environment().wallClock().millis() - core.time().millis())
+                                        / 1_000)
                 .read(
                         Metric.SUBSCRIPTIONS,
                         () ->
@@ -195,7 +197,8 @@ final class Counters {
                 .read(Metric.PUBLISH_BYTES_SENT, traffic.deliveryLoops()::payloadBytesSent);
     }
 
-    private static void buffers(BrokerMetrics.Builder metrics) {
+    /** The network buffers of the whole process. */
+    static void buffers(BrokerMetrics.Builder metrics) {
         metrics.read(Metric.BUFFERS_MAX, PlatformDependent::maxDirectMemory);
         if (ByteBufAllocator.DEFAULT instanceof ByteBufAllocatorMetricProvider provider) {
             metrics.read(Metric.BUFFERS_DIRECT, () -> provider.metric().usedDirectMemory())

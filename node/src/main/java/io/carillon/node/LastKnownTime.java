@@ -1,17 +1,15 @@
 package io.carillon.node;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.carillon.loop.GuardedClock;
+import io.carillon.node.environment.DataVolume;
+import io.carillon.node.environment.Environment;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -28,22 +26,21 @@ final class LastKnownTime implements AutoCloseable {
     private static final String FILE_NAME = "time";
     private static final long INTERVAL_SECONDS = 10;
 
-    private final Path file;
+    private final DataVolume volume;
     private final GuardedClock clock;
-    private final ScheduledExecutorService writer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("last-known-time").factory());
+    private final ScheduledExecutorService writer;
 
-    private LastKnownTime(Path file, GuardedClock clock) {
-        this.file = file;
+    private LastKnownTime(DataVolume volume, GuardedClock clock, ScheduledExecutorService writer) {
+        this.volume = volume;
+        this.writer = writer;
         this.clock = clock;
     }
 
     /** Tells the clock what an earlier run has left, if anything. Blocks on the disk. */
-    static LastKnownTime read(Path dataDir, GuardedClock clock) {
-        Path file = dataDir.resolve(FILE_NAME);
+    static LastKnownTime read(DataVolume volume, GuardedClock clock, Environment environment) {
+        Path file = volume.path().resolve(FILE_NAME);
         try {
-            Instant known = Instant.parse(Files.readString(file).strip());
+            Instant known = Instant.parse(volume.read(FILE_NAME).strip());
             if (known.isAfter(clock.instant())) {
                 LOG.warn(
                         "this machine's clock is behind {}, when this node last ran; for {} minutes new deadlines"
@@ -56,14 +53,14 @@ final class LastKnownTime implements AutoCloseable {
             // The first start.
         } catch (IOException | DateTimeException | ArithmeticException e) {
             LOG.info("{} has no valid timestamp and will be rewritten: {}", file, e.toString());
-            forget(file);
+            forget(volume, file);
         }
-        return new LastKnownTime(file, clock);
+        return new LastKnownTime(volume, clock, environment.startTimer("last-known-time"));
     }
 
-    private static void forget(Path file) {
+    private static void forget(DataVolume volume, Path file) {
         try {
-            Files.delete(file);
+            volume.delete(FILE_NAME);
         } catch (IOException e) {
             LOG.warn("{} can't be deleted: {}", file, e.toString());
         }
@@ -81,9 +78,12 @@ final class LastKnownTime implements AutoCloseable {
     private void write() {
         Instant now = Instant.ofEpochSecond(clock.steadyMillis() / 1_000);
         try {
-            Files.writeString(file, now + "\n", CREATE, WRITE);
+            volume.overwrite(FILE_NAME, now + "\n");
         } catch (IOException e) {
-            LOG.debug("{} can't be written: {}", file, e.toString()); // the store says more
+            LOG.debug(
+                    "{} can't be written: {}",
+                    volume.path().resolve(FILE_NAME),
+                    e.toString()); // the store says more
         }
     }
 

@@ -4,16 +4,16 @@ import io.carillon.cluster.FailureTimeout;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.NodeKeys;
-import io.carillon.loop.GuardedClock;
-import io.carillon.loop.ThreadLoop;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.store.LocalCopy;
 import io.carillon.metadata.store.MetadataHost;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.node.cluster.StandaloneData;
+import io.carillon.node.environment.DataVolume;
+import io.carillon.node.environment.Environment;
 import io.carillon.shard.Shards;
 import io.carillon.storage.Store;
-import io.carillon.storage.rocks.RocksStore;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,12 @@ final class MetadataSetup {
     private MetadataSetup() {}
 
     /** Blocks on the disk. */
-    static ReplicatedMetadata open(CarillonConfig config, Store store, ShutdownStack parts) {
+    static ReplicatedMetadata open(
+            CarillonConfig config,
+            Store store,
+            Optional<DataVolume> volume,
+            Environment environment,
+            ShutdownStack parts) {
         int shards = config.get(ClusterKeys.SHARDS);
         boolean clustered = config.get(ClusterKeys.ENABLED);
         if (clustered && StandaloneData.isBlank(store, shards)) {
@@ -34,20 +39,16 @@ final class MetadataSetup {
                 new LocalCopy(
                         store,
                         NodeRecord.SPACE,
-                        level -> {
-                            if (store instanceof RocksStore disk) {
-                                disk.requireFeatureLevel(level);
-                            }
-                        });
-        if (!clustered && !(store instanceof RocksStore disk && !disk.isNew())) {
+                        level -> volume.ifPresent(disk -> disk.requireFeatureLevel(level)));
+        if (!clustered && volume.map(DataVolume::isNew).orElse(true)) {
             copy.adoptLevel(
                     config.find(NodeKeys.INITIAL_FEATURE_LEVEL).orElse(FeatureLevel.LATEST));
         }
         MetadataHost host =
                 new MetadataHost(
                         store,
-                        parts.add("metadata loop", ThreadLoop.start("metadata-0")),
-                        GuardedClock.MONOTONIC_MILLIS,
+                        parts.add("metadata loop", environment.startLoop("metadata-0")),
+                        environment::monotonicMillis,
                         new FailureTimeout(config.get(ClusterKeys.FAILURE_TIMEOUT)),
                         shards,
                         key -> Shards.number(key, shards));

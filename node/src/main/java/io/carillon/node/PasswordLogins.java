@@ -45,12 +45,13 @@ final class PasswordLogins {
             StoredAccess stored,
             FailedAttempts failures,
             LoginCounts counts,
+            HashPool hashing,
             ScheduledExecutorService timer,
             ShutdownStack parts)
             throws StartException {
         this.failures = failures;
         this.counts = counts;
-        pool = parts.add("password hashing", new HashPool());
+        pool = parts.add("password hashing", hashing);
         try {
             for (PasswordConfig each : config.passwordFiles()) {
                 PasswordFile file = PasswordFile.open(each.file());

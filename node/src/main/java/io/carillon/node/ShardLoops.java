@@ -1,6 +1,7 @@
 package io.carillon.node;
 
-import io.carillon.loop.ThreadLoop;
+import io.carillon.loop.OwnedLoop;
+import io.carillon.node.environment.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,40 +17,43 @@ final class ShardLoops implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
     private static final long SETTLE_SECONDS_MAX = 10;
 
-    private final List<ThreadLoop> loops = new ArrayList<>();
+    private final List<OwnedLoop> loops = new ArrayList<>();
 
-    /** Starts that many. */
-    ShardLoops(int count) {
+    private final Environment environment;
+
+    ShardLoops(int count, Environment environment) {
+        this.environment = environment;
         for (int i = 0; i < count; i++) {
-            loops.add(ThreadLoop.start("shard-" + i));
+            loops.add(environment.startLoop("shard-" + i));
         }
     }
 
-    List<ThreadLoop> all() {
+    List<OwnedLoop> all() {
         return List.copyOf(loops);
     }
 
     /** Tasks that wait, of all loops. Any thread. */
     int pending() {
-        return loops.stream().mapToInt(ThreadLoop::pending).sum();
+        return loops.stream().mapToInt(OwnedLoop::pending).sum();
     }
 
     /** Tasks that threw, of all loops. Any thread. */
     long failures() {
-        return loops.stream().mapToLong(ThreadLoop::failures).sum();
+        return loops.stream().mapToLong(OwnedLoop::failures).sum();
     }
 
     /** Returns once each loop has run what it was given before, or after ten seconds. */
     void settle() throws InterruptedException {
         List<CompletableFuture<Void>> marks = new ArrayList<>();
-        for (ThreadLoop loop : loops) {
+        for (OwnedLoop loop : loops) {
             CompletableFuture<Void> mark = new CompletableFuture<>();
             loop.execute(() -> mark.complete(null));
             marks.add(mark);
         }
         try {
-            CompletableFuture.allOf(marks.toArray(CompletableFuture[]::new))
-                    .get(SETTLE_SECONDS_MAX, TimeUnit.SECONDS);
+            environment.await(
+                    CompletableFuture.allOf(marks.toArray(CompletableFuture[]::new)),
+                    TimeUnit.SECONDS.toMillis(SETTLE_SECONDS_MAX));
         } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
             LOG.warn(
                     "the shards are still busy after {} s: {} tasks are pending",
@@ -60,6 +64,6 @@ final class ShardLoops implements AutoCloseable {
 
     @Override
     public void close() {
-        loops.forEach(ThreadLoop::close);
+        loops.forEach(OwnedLoop::close);
     }
 }

@@ -1,8 +1,8 @@
 package io.carillon.node;
 
+import io.carillon.loop.Background;
 import io.carillon.metrics.Readiness;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * The first step of a stop: the node says that it is not ready and serves on until load balancers
  * have noticed. Else the clients that they go on sending would find nobody, and connect once more.
  */
-final class ShutdownDelay implements AutoCloseable {
+final class ShutdownDelay {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private final Readiness readiness;
@@ -21,20 +21,16 @@ final class ShutdownDelay implements AutoCloseable {
         this.millis = millis;
     }
 
-    /** Returns when the delay is over; at once if the node was not ready, which is known then. */
-    @Override
-    public void close() {
+    /** Completes when the delay is over; at once if the node was not ready, which is known then. */
+    CompletableFuture<?> begin(Background timer) {
         boolean wasReady = readiness.reasons().isEmpty();
         readiness.notReady("stop", "the node is stopping");
         if (!wasReady || millis == 0) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
         LOG.info("accepting clients for another {} ms (node.shutdownDelay)", millis);
-        try {
-            // Nobody counts down: this is a wait that only an interruption ends earlier.
-            new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        timer.schedule(millis, () -> over.complete(null));
+        return over;
     }
 }

@@ -22,6 +22,7 @@ import io.carillon.net.connection.RouteBarrier;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.Environment;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.ShardMetadata;
 import io.carillon.shard.Shards;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -46,19 +46,26 @@ import org.jspecify.annotations.Nullable;
 
 /** A node without others: it leads all shards, and its disk is all there is. */
 final class Standalone implements Deployment {
-    private static final long METADATA_SECONDS_MAX = 60;
+    private static final long METADATA_MILLIS_MAX = 60_000;
 
     private final String self;
     private final Store store;
+    private final Environment environment;
     private final ReplicatedMetadata metadata;
     private final LocalLog<ShardRecord> log;
     private final TopicTrie trie = new TopicTrie();
 
-    Standalone(String self, Store store, ReplicatedMetadata metadata, LocalLogSettings settings) {
+    Standalone(
+            String self,
+            Store store,
+            ReplicatedMetadata metadata,
+            LocalLogSettings settings,
+            Environment environment) {
+        this.environment = environment;
         this.metadata = metadata;
         this.self = self;
         this.store = store;
-        this.log = LocalLog.start(store, settings);
+        this.log = environment.startLocalLog(store, settings);
     }
 
     /**
@@ -173,16 +180,19 @@ final class Standalone implements Deployment {
     @Override
     public void open(Shards shards) throws StartException {
         try {
-            shards.open().join();
-        } catch (CompletionException e) {
+            environment.await(shards.open(), Long.MAX_VALUE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartException("interrupted while loading the shards");
+        } catch (ExecutionException | TimeoutException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw e;
+            throw new CompletionException(e);
         }
         metadata.start(new ShardMetadata(shards), MetadataPeers.NONE, FeatureLevel.INITIAL);
         try {
-            metadata.caughtUp().get(METADATA_SECONDS_MAX, TimeUnit.SECONDS);
+            environment.await(metadata.caughtUp(), METADATA_MILLIS_MAX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("interrupted while loading the metadata store");
@@ -205,9 +215,6 @@ final class Standalone implements Deployment {
     public CompletableFuture<String> stopReason() {
         return new CompletableFuture<>();
     }
-
-    @Override
-    public void drain() {}
 
     @Override
     public void close() {

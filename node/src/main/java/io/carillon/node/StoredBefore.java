@@ -1,7 +1,8 @@
 package io.carillon.node;
 
+import io.carillon.node.environment.DataVolume;
 import io.carillon.shard.api.ShardMetrics;
-import io.carillon.storage.rocks.RocksStore;
+import io.carillon.storage.Store;
 import java.nio.file.Path;
 
 /**
@@ -16,9 +17,9 @@ record StoredBefore(Path dataDir, boolean isNew, String content) {
      *
      * @param alone whether this node leads all shards: else it has not counted what is in them
      */
-    static StoredBefore of(RocksStore store, boolean alone, ShardMetrics shards) {
+    static StoredBefore of(DataVolume volume, Store store, boolean alone, ShardMetrics shards) {
         String content;
-        if (store.isNew()) {
+        if (volume.isNew()) {
             content = "new and empty";
         } else if (alone) {
             content =
@@ -28,7 +29,7 @@ record StoredBefore(Path dataDir, boolean isNew, String content) {
         } else {
             content = Math.ceilDiv(store.diskBytes(), 1 << 20) + " MiB";
         }
-        return new StoredBefore(store.dataDir(), store.isNew(), content);
+        return new StoredBefore(volume.path(), volume.isNew(), content);
     }
 
     private static String count(long number, String what) {

@@ -29,7 +29,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.StoredQueues;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -50,7 +50,7 @@ final class LeaderImports {
     private final RetainedStore retaining;
 
     /** Sessions that are stored, and wait for other nodes to confirm their routes. */
-    private final Set<Runnable> announcing = new HashSet<>();
+    private final Set<Runnable> announcing = new LinkedHashSet<>();
 
     LeaderImports(
             ShardContext shard, Sessions sessions, QueueWriter queueing, RetainedStore retaining) {

@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +44,7 @@ final class BansTest {
     private final Bans bans = open(store);
 
     private Bans open(Store disk) {
-        return Bans.open(metadata, disk, SPACE, clock, Runnable::run);
+        return Bans.open(metadata, disk, SPACE, clock, BansTest::runInline);
     }
 
     private static List<Ban> legacy(Bans node) {
@@ -252,6 +254,14 @@ final class BansTest {
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
             assertThrows(IllegalArgumentException.class, () -> Ban.parse(cut));
+        }
+    }
+
+    static void runInline(long delayMillis, Runnable task) {
+        if (delayMillis == 0) {
+            task.run();
+        } else {
+            CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS).execute(task);
         }
     }
 }

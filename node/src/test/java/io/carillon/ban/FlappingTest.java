@@ -28,9 +28,10 @@ final class FlappingTest {
                     new MemoryStore(List.of(SPACE)),
                     SPACE,
                     clock,
-                    Runnable::run);
+                    BansTest::runInline);
     private final Flapping flapping =
-            new Flapping(bans, clock, () -> monotonic, 3, 60_000, 300_000);
+            new Flapping(
+                    bans, Thread::startVirtualThread, clock, () -> monotonic, 3, 60_000, 300_000);
 
     private void connect(String clientId, int times) {
         for (int i = 0; i < times; i++) {
@@ -81,7 +82,15 @@ final class FlappingTest {
 
     @Test
     void canBeSwitchedOff() {
-        Flapping off = new Flapping(bans, clock, () -> monotonic, 0, 60_000, 300_000);
+        Flapping off =
+                new Flapping(
+                        bans,
+                        Thread::startVirtualThread,
+                        clock,
+                        () -> monotonic,
+                        0,
+                        60_000,
+                        300_000);
         for (int i = 0; i < 1_000; i++) {
             off.accept("pump");
         }

@@ -47,7 +47,7 @@ final class SysTopicsTest {
                 };
         try (var timer = Executors.newSingleThreadScheduledExecutor();
                 var _ =
-                        new SysPublisher(Provenance.OFF, node)
+                        new SysPublisher(Provenance.OFF, node, () -> 0)
                                 .start(metrics, router, timer, 60_000)) {
             return first.get(60, TimeUnit.SECONDS).message().properties();
         }

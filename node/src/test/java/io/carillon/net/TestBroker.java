@@ -18,6 +18,7 @@ import io.netty.util.concurrent.Ticker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -79,7 +80,8 @@ final class TestBroker {
                                 clock,
                                 ClientFeatures.NONE),
                         limits.connectionsPerUserMax,
-                        letIn::add);
+                        letIn::add,
+                        new Random(1));
     }
 
     private void await(Runnable task) {

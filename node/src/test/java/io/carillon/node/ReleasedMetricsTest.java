@@ -7,6 +7,7 @@ import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
 import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.LoopMemory;
 import io.carillon.node.telemetry.LoopWatch;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -42,7 +43,10 @@ final class ReleasedMetricsTest {
         }
         try (LoopWatch watch = LoopWatch.start(List.of(), List.of(), loops);
                 PrometheusPage page = new PrometheusPage(metrics.build(), ANY, ANY)) {
-            MetricsPage.tables(EventLoopDeliveries.of(loops, 1), watch::delays).forEach(page::show);
+            MetricsPage.tables(
+                            EventLoopDeliveries.of(loops, 1, _ -> new LoopMemory(1, 1, 1)),
+                            watch::delays)
+                    .forEach(page::show);
             GeneratedFile.released(getClass(), "metrics.txt").assertKeeps(series(page.text()));
         }
     }

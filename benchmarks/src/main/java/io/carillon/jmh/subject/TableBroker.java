@@ -25,6 +25,7 @@ import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.connection.RouteBarrier;
 import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.LoopMemory;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.PublishRights;
@@ -66,7 +67,9 @@ final class TableBroker {
         LocalLog<ShardRecord> log =
                 LocalLog.create(
                         committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
-        EventLoopDeliveries deliveryLoops = EventLoopDeliveries.of(io, INBOX_BYTES_MAX);
+        EventLoopDeliveries deliveryLoops =
+                EventLoopDeliveries.of(
+                        io, INBOX_BYTES_MAX, count -> LoopMemory.share(1L << 30, 1L << 30, count));
         AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ClientLimits limits = ClientLimits.DEFAULT;
         Shards shards =

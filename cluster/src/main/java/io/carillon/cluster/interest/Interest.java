@@ -266,7 +266,7 @@ public final class Interest implements AutoCloseable {
     public void close() {
         here.loop().assertInside();
         closed = true;
-        Set.copyOf(peers).forEach(this::peerDown);
+        NodeId.sorted(peers).forEach(this::peerDown);
         barriers.close();
     }
 

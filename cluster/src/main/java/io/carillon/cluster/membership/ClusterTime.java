@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -67,12 +68,12 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower, Memb
     }
 
     /** Tells the others by how much this machine is ahead, from now on. */
-    public void shareThrough(SharedMap map, Loop loop) {
+    public void shareThrough(BiConsumer<String, byte[]> map, Loop loop) {
         loop.schedule(INTERVAL_MILLIS, () -> shareThrough(map, loop));
         long now = aheadNow();
         if (Math.abs(now - own()) >= CHANGE_MILLIS) {
             ahead.put(members.self(), now);
-            map.put(AHEAD, bytes(now));
+            map.accept(AHEAD, bytes(now));
         }
         choose();
         warn(now - middle);

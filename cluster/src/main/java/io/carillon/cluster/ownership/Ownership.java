@@ -36,7 +36,7 @@ public record Ownership(
 
     public Ownership {
         voters = List.copyOf(voters);
-        inSync = Set.copyOf(inSync);
+        inSync = NodeId.sorted(inSync);
     }
 
     /** What a voter knows while it waits for the election in that epoch. */

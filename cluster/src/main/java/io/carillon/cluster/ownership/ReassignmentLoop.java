@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,7 +156,7 @@ public final class ReassignmentLoop {
 
     /** What this node carries out, and the shards whose new voters are still being filled. */
     private Collection<Reassignment> underWay(List<Ownership> all, Set<NodeState> present) {
-        Set<NodeState> staying = new HashSet<>(present);
+        Set<NodeState> staying = new LinkedHashSet<>(present);
         staying.removeIf(each -> !each.takes());
         List<Reassignment> moves = new ArrayList<>();
         running.values().forEach(attempt -> moves.add(attempt.move));

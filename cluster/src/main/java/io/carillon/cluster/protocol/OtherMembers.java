@@ -64,7 +64,7 @@ public final class OtherMembers implements MembersListener {
 
     /** The members that have announced their shutdown. Any thread. */
     public Set<NodeId> leaving() {
-        return Set.copyOf(leaving);
+        return NodeId.sorted(leaving);
     }
 
     /** Where replicas may be, as far as nodes are there. */

@@ -21,7 +21,7 @@ import java.util.Set;
  *
  * @param dir the data directory
  */
-public record RequestFiles(Path dir) {
+public record RequestFiles(Path dir) implements RequestStore {
     private static final int GONE_BYTES_MAX = 64 * 1024;
 
     /** Whether a node has used the directory. */
@@ -29,6 +29,7 @@ public record RequestFiles(Path dir) {
         return Files.exists(dir.resolve("db"));
     }
 
+    @Override
     public Path leaveFile() {
         return dir.resolve("leave");
     }
@@ -37,6 +38,7 @@ public record RequestFiles(Path dir) {
         return dir.resolve("gone");
     }
 
+    @Override
     public boolean asksToLeave() {
         return Files.exists(leaveFile());
     }
@@ -46,7 +48,8 @@ public record RequestFiles(Path dir) {
      *
      * @throws IOException if a file can't be read or understood, with the next step
      */
-    ScalingRequest read() throws IOException {
+    @Override
+    public ScalingRequest read() throws IOException {
         return new ScalingRequest(asksToLeave(), gone());
     }
 
@@ -55,6 +58,7 @@ public record RequestFiles(Path dir) {
      *
      * @throws IOException if the file can't be written
      */
+    @Override
     public void leave(boolean isAsked) throws IOException {
         if (isAsked) {
             Files.write(leaveFile(), new byte[0]);
@@ -68,7 +72,8 @@ public record RequestFiles(Path dir) {
      *
      * @throws IOException if the file can't be read or written
      */
-    void removeGone(Set<NodeId> nodes) throws IOException {
+    @Override
+    public void removeGone(Set<NodeId> nodes) throws IOException {
         List<String> left = new ArrayList<>(lines());
         left.removeIf(line -> nodes.stream().anyMatch(node -> node.name().equals(name(line))));
         if (left.isEmpty()) {
@@ -87,6 +92,7 @@ public record RequestFiles(Path dir) {
      *
      * @throws IOException if the file can't be read, understood or written
      */
+    @Override
     public void addGone(Set<NodeId> nodes) throws IOException {
         Set<NodeId> all = new HashSet<>(gone());
         all.addAll(nodes);

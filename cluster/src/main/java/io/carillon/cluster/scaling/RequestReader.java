@@ -4,23 +4,26 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.intent.ScalingRequest;
 import java.io.IOException;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads {@link RequestFiles} on a thread of its own, one reading at a time, since a disk may hang.
+ * Reads a {@link RequestStore} in the background, one reading at a time, since a disk may hang.
  * What can't be read is told in the log, and asks for nothing new. Any thread.
  */
 public final class RequestReader implements OperatorRequests {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
-    private final RequestFiles requests;
+    private final RequestStore requests;
+    private final Executor background;
     private final AtomicBoolean reading = new AtomicBoolean();
     private volatile String problem = "";
 
-    public RequestReader(RequestFiles requests) {
+    public RequestReader(RequestStore requests, Executor background) {
+        this.background = background;
         this.requests = requests;
     }
 
@@ -41,7 +44,7 @@ public final class RequestReader implements OperatorRequests {
 
     private void begin(Task task) {
         if (reading.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("requests").start(() -> run(task));
+            background.execute(() -> run(task));
         }
     }
 

@@ -32,6 +32,7 @@ import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.loop.Loop;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -335,7 +336,7 @@ public final class Scaling {
         Set<NodeId> departed = scalingState.departed(present);
         Set<NodeId> left = new HashSet<>(known);
         left.removeAll(departed);
-        expected = Set.copyOf(left);
+        expected = NodeId.sorted(left);
         departed.removeIf(this::holdsAny);
         Members members = around.members();
         int size = Headcount.of(members.configured(), known, departed);
@@ -381,7 +382,7 @@ public final class Scaling {
         Set<NodeId> present = present();
         if (!stopped && nodesMax == present.size() && countsUnusedNodes()) {
             known.retainAll(present);
-            expected = Set.copyOf(known);
+            expected = NodeId.sorted(known);
             around.members().resize(nodesMax);
         }
     }
@@ -417,7 +418,7 @@ public final class Scaling {
         Set<NodeId> present = present();
         Set<NodeId> gone = scalingState.departed(present);
         replacing.stream().filter(node -> !present.contains(node)).forEach(gone::add);
-        Set<NodeState> homes = new HashSet<>();
+        Set<NodeState> homes = new LinkedHashSet<>();
         for (NodePlacement placement : around.others().homes(around.self())) {
             homes.add(new NodeState(placement, true, scalingState.of(placement.node(), present)));
         }

@@ -70,7 +70,8 @@ public final class FileUserTokens implements ApiTokens, AutoCloseable {
     private final PasswordFile file;
     private final Path path;
     private final Map<String, Owner> owners = new ConcurrentHashMap<>();
-    private final CoalescedTask background = new CoalescedTask(this::sync);
+    private final CoalescedTask background =
+            new CoalescedTask(Thread::startVirtualThread, this::sync);
     private Map<String, Owner> saved;
     private volatile boolean closed;
 

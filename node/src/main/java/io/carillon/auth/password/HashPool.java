@@ -2,9 +2,11 @@ package io.carillon.auth.password;
 
 import io.carillon.loop.AnyThread;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Threads that hash: half as many as there are processors, so that the loops have the others. */
 @AnyThread
@@ -14,9 +16,17 @@ public final class HashPool implements AutoCloseable {
     /** Clients go after ten seconds if nothing is said: hashing for them would be in vain. */
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
 
-    private final ThreadPoolExecutor threads;
+    private final ExecutorService threads;
+    private final LongSupplier nanoTime;
 
+    public HashPool(ExecutorService threads, LongSupplier nanoTime) {
+        this.threads = threads;
+        this.nanoTime = nanoTime;
+    }
+
+    /** With the threads and the clock of this machine. */
     public HashPool() {
+        nanoTime = System::nanoTime;
         int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         threads =
                 new ThreadPoolExecutor(
@@ -34,16 +44,20 @@ public final class HashPool implements AutoCloseable {
      * @param tooLate done instead if that takes too long, or if too many wait: at once, then
      */
     void run(Runnable task, Runnable tooLate) {
-        long asked = System.nanoTime();
+        long asked = nanoTime.getAsLong();
         try {
             threads.execute(
                     () -> {
-                        boolean waits = System.nanoTime() - asked < WAIT_NANOS_MAX;
+                        boolean waits = nanoTime.getAsLong() - asked < WAIT_NANOS_MAX;
                         (waits ? task : tooLate).run();
                     });
         } catch (RejectedExecutionException e) {
             tooLate.run();
         }
+    }
+
+    long nanoTime() {
+        return nanoTime.getAsLong();
     }
 
     /** Ends the threads; who waits gets no answer. */

@@ -143,14 +143,14 @@ public final class PasswordCheck implements CredentialCheck {
 
     private Optional<AuthResult.Final> judge(
             Login login, LoginAttempt attempt, Credentials credentials, byte[] password) {
-        long begin = System.nanoTime();
+        long begin = pool.nanoTime();
         List<User> valid = credentials.valid();
         Optional<User> user = valid.stream().filter(each -> each.hasPassword(password)).findFirst();
         User decoy = users.decoys().decoy(attempt.user());
         if (user.isEmpty() && decoy != null && valid.stream().allMatch(User::hasSecret)) {
             var _ = decoy.hasPassword(password);
         }
-        counts.checks().add(System.nanoTime() - begin);
+        counts.checks().add(pool.nanoTime() - begin);
         if (user.isPresent()) {
             user.get().prove(password, KEYED);
             failures.succeeded(attempt);

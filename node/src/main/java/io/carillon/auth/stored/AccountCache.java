@@ -6,9 +6,12 @@ import io.carillon.metadata.MetadataStore;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -46,14 +49,25 @@ final class AccountCache implements MetadataStore.Watcher {
     private final AtomicLong time = new AtomicLong();
 
     private final AtomicLong nextOverlapEnd = new AtomicLong(Long.MAX_VALUE);
-    private final CoalescedTask refresh = new CoalescedTask(this::refreshStale);
+    private final CoalescedTask refresh;
+
+    /** Keeps every account reachable; null in a weak cache. */
+    private final @Nullable Queue<UserAccount> pinned;
+
     private volatile boolean refreshFailed;
     private volatile long resetAt;
     private volatile long tickedMillis;
 
     /** {@code onChange} gets the old and new state of an account that clients may be using. */
-    AccountCache(MetadataStore store, int recentMax, BiConsumer<UserState, UserState> onChange) {
+    AccountCache(
+            MetadataStore store,
+            Executor background,
+            int recentMax,
+            boolean weak,
+            BiConsumer<UserState, UserState> onChange) {
         this.store = store;
+        this.refresh = new CoalescedTask(background, this::refreshStale);
+        this.pinned = weak ? null : new ConcurrentLinkedQueue<>();
         this.onChange = onChange;
         recent = new AtomicReferenceArray<>(recentMax);
     }
@@ -72,6 +86,9 @@ final class AccountCache implements MetadataStore.Watcher {
             if (entry == null
                     ? live.putIfAbsent(name, added) == null
                     : live.replace(name, entry, added)) {
+                if (pinned != null) {
+                    pinned.add(account);
+                }
                 return account;
             }
         }

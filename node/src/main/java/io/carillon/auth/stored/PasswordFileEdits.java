@@ -39,7 +39,8 @@ public final class PasswordFileEdits implements AutoCloseable {
     private final PasswordFile file;
     private final AppliedEdits applied;
     private final Map<String, Pending> pending = new ConcurrentHashMap<>();
-    private final CoalescedTask background = new CoalescedTask(this::syncInBackground);
+    private final CoalescedTask background =
+            new CoalescedTask(Thread::startVirtualThread, this::syncInBackground);
     private volatile boolean fileChanged = true;
     private volatile @Nullable String error;
     private boolean closed;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +30,25 @@ public final class StoredAccess implements AccountCheck {
     private final InstantSource clock;
     private final AccessPolicy policy = new AccessPolicy();
     private final AccountCache accounts;
-    private final CoalescedTask review = new CoalescedTask(this::reviewConnections);
+    private final CoalescedTask review;
     private volatile Runnable reviewer = () -> {};
     private volatile Supplier<List<String>> notReady = List::of;
     private volatile boolean hasUsers;
     private volatile Predicate<String> inPasswordFile = _ -> false;
     private volatile List<PasswordFile> listenerFiles = List.of();
 
-    public StoredAccess(MetadataStore store, InstantSource clock) {
+    /** With {@code weakCache}, the garbage collector evicts the accounts that are not in use. */
+    public StoredAccess(
+            MetadataStore store,
+            InstantSource clock,
+            Executor background,
+            long heapBytes,
+            boolean weakCache) {
+        this.review = new CoalescedTask(background, this::reviewConnections);
         this.store = store;
         this.clock = clock;
-        int recentMax =
-                Math.clamp(
-                        Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_RECENT_ACCOUNT,
-                        1_024,
-                        65_536);
-        accounts = new AccountCache(store, recentMax, this::userChanged);
+        int recentMax = Math.clamp(heapBytes / HEAP_BYTES_PER_RECENT_ACCOUNT, 1_024, 65_536);
+        accounts = new AccountCache(store, background, recentMax, weakCache, this::userChanged);
         store.watch(AccessTables.USERS, accounts);
         for (MetadataTable table :
                 List.of(AccessTables.ACCESS, AccessTables.GROUPS, AccessTables.REVOCATIONS)) {

@@ -83,7 +83,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     private void connect(Connect packet) {
         ClientLimits limits = broker.limits();
-        NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits);
+        NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits, open::assignClientId);
         negotiated = agreed;
         connection.out().version(packet.version());
         connection

@@ -1,5 +1,6 @@
 package io.carillon.net.connect;
 
+import io.carillon.auth.AssignedClientId;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.DisconnectHistory;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +21,18 @@ public final class OpenConnections implements ClientConnection.CloseListener {
     private final DisconnectHistory disconnectHistory;
     private final UserQuota users;
     private final Consumer<String> letIn;
+    private final RandomGenerator random;
 
     /** None yet; {@code letIn} hears the id of each client of the network that is let in. */
-    public OpenConnections(int connectionsPerUserMax, Consumer<String> letIn) {
+    public OpenConnections(
+            int connectionsPerUserMax, Consumer<String> letIn, RandomGenerator random) {
         this(
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new DisconnectHistory(),
                 new UserQuota(connectionsPerUserMax),
-                letIn);
+                letIn,
+                random);
     }
 
     private OpenConnections(
@@ -35,17 +40,24 @@ public final class OpenConnections implements ClientConnection.CloseListener {
             Map<String, ConnectedStage> clients,
             DisconnectHistory disconnectHistory,
             UserQuota users,
-            Consumer<String> letIn) {
+            Consumer<String> letIn,
+            RandomGenerator random) {
         this.all = all;
         this.clients = clients;
         this.disconnectHistory = disconnectHistory;
         this.users = users;
         this.letIn = letIn;
+        this.random = random;
     }
 
     /** The same ones, for those that may connect as often as they like. */
     public OpenConnections unguarded() {
-        return new OpenConnections(all, clients, disconnectHistory, new UserQuota(0), _ -> {});
+        return new OpenConnections(
+                all, clients, disconnectHistory, new UserQuota(0), _ -> {}, random);
+    }
+
+    String assignClientId() {
+        return AssignedClientId.create(random);
     }
 
     /** How many each user has. */

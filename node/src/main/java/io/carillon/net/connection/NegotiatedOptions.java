@@ -1,6 +1,5 @@
 package io.carillon.net.connection;
 
-import io.carillon.auth.AssignedClientId;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
@@ -9,6 +8,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.ReasonCode;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record NegotiatedOptions(
         Connect connect, String clientId, long sessionExpirySeconds, int keepAliveSeconds) {
-    public static NegotiatedOptions of(Connect connect, ClientLimits limits) {
+    public static NegotiatedOptions of(
+            Connect connect, ClientLimits limits, Supplier<String> assignedIds) {
         // [MQTT-3.1.3-6] [MQTT-3.2.2-16] [MQTT3-3.1.3-6]
-        String clientId =
-                connect.clientId().isEmpty() ? AssignedClientId.create() : connect.clientId();
+        String clientId = connect.clientId().isEmpty() ? assignedIds.get() : connect.clientId();
         return new NegotiatedOptions(
                 connect,
                 clientId,

@@ -138,7 +138,7 @@ public final class Outbound implements TurnWriter {
 
     /** The packet as one that is timed until subscribers have it, and until it is answered. */
     Publish timed(Publish packet) {
-        int arrival = Latencies.moment();
+        int arrival = Latencies.moment(deliveryLoop.loop().ticker());
         if (packet.qos().acknowledged() && timedArrival == 0) {
             timedPacketId = packet.packetId();
             timedArrival = arrival;

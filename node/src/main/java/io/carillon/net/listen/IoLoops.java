@@ -24,7 +24,6 @@ import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,19 +48,17 @@ public final class IoLoops implements AutoCloseable {
             Class<? extends Channel> client,
             Class<? extends DatagramChannel> datagrams) {}
 
-    private IoLoops(int count, Transport transport) {
-        this.group =
-                new MultiThreadIoEventLoopGroup(
-                        count, new DefaultThreadFactory("io"), transport.handlers().get());
+    private IoLoops(EventLoopGroup group, Transport transport) {
+        this.group = group;
         this.transport = transport;
         List<EventLoop> all = new ArrayList<>();
-        for (EventExecutor each : group) {
-            int number = all.size();
-            // A loop's thread starts with its first task, in any order: the number is the loop's.
-            each.execute(() -> Thread.currentThread().setName("io-" + number));
-            all.add((EventLoop) each);
-        }
+        group.forEach(each -> all.add((EventLoop) each));
         this.loops = List.copyOf(all);
+    }
+
+    /** Loops that the caller runs, for channels that it creates. */
+    public static IoLoops of(EventLoopGroup group) throws ListenException {
+        return new IoLoops(group, transport(IoTransport.NIO));
     }
 
     /**
@@ -70,7 +67,18 @@ public final class IoLoops implements AutoCloseable {
      * @throws ListenException if this system does not offer the transport
      */
     public static IoLoops start(int count, IoTransport wanted) throws ListenException {
-        return new IoLoops(count, transport(wanted));
+        Transport transport = transport(wanted);
+        IoLoops started =
+                new IoLoops(
+                        new MultiThreadIoEventLoopGroup(
+                                count, new DefaultThreadFactory("io"), transport.handlers().get()),
+                        transport);
+        for (int i = 0; i < started.loops.size(); i++) {
+            String name = "io-" + i;
+            // A loop's thread starts with its first task, in any order: the number is the loop's.
+            started.loops.get(i).execute(() -> Thread.currentThread().setName(name));
+        }
+        return started;
     }
 
     private static Transport transport(IoTransport wanted) throws ListenException {

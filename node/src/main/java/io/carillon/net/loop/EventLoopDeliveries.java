@@ -7,9 +7,11 @@ import io.carillon.timing.Durations;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery loops of all event loops; the place in the list is the delivery loop's index. */
@@ -31,13 +33,15 @@ public final class EventLoopDeliveries {
      * The delivery loops of the loops that serve the connections.
      *
      * @param inboxBytesMax what may wait per loop until publishers pause
+     * @param share creates the memory of one of so many loops
      */
-    public static EventLoopDeliveries of(EventLoopGroup group, long inboxBytesMax) {
+    public static EventLoopDeliveries of(
+            EventLoopGroup group, long inboxBytesMax, IntFunction<LoopMemory> share) {
         List<EventLoopDelivery> deliveryLoops = new ArrayList<>();
         List<EventExecutor> loops = new ArrayList<>();
         group.forEach(loops::add);
         for (EventExecutor loop : loops) {
-            LoopMemory memory = LoopMemory.ofProcess(loops.size());
+            LoopMemory memory = share.apply(loops.size());
             deliveryLoops.add(
                     new EventLoopDelivery(
                             deliveryLoops.size(), (EventLoop) loop, inboxBytesMax, memory));
@@ -61,13 +65,15 @@ public final class EventLoopDeliveries {
 
     /** How long the slowest loop takes to get to a task, in nanoseconds. */
     public CompletableFuture<Long> delayNanos() {
-        long asked = System.nanoTime();
+
         CompletableFuture<Long> slowest = CompletableFuture.completedFuture(0L);
         for (EventLoopDelivery deliveryLoop : deliveryLoops) {
+            Ticker ticker = deliveryLoop.loop().ticker();
+            long asked = ticker.nanoTime();
             slowest =
                     slowest.thenCombine(
                             CompletableFuture.supplyAsync(
-                                    () -> System.nanoTime() - asked, deliveryLoop.loop()),
+                                    () -> ticker.nanoTime() - asked, deliveryLoop.loop()),
                             Math::max);
         }
         return slowest;

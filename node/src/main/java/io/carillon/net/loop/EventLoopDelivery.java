@@ -48,7 +48,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final NetCounts counts = new NetCounts();
     private final PacketCounts received = new PacketCounts();
     private final PacketCounts sent = new PacketCounts();
-    private final Latencies latencies = new Latencies();
+    private final Latencies latencies;
     private final List<TurnWriter> unflushed = new ArrayList<>();
     private final Runnable drain = this::drain;
     private final Runnable flush = this::flush;
@@ -61,6 +61,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     public EventLoopDelivery(int index, EventLoop loop, long inboxBytesMax, LoopMemory memory) {
         this.index = index;
         this.loop = loop;
+        this.latencies = new Latencies(loop.ticker());
         this.inboxBytesMax = inboxBytesMax;
         this.memory = memory;
         this.backPressure = new BackPressure(loop);

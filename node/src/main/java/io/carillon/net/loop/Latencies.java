@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.timing.Durations;
+import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,18 +25,24 @@ public final class Latencies {
     /** Messages so far. */
     private final CounterCells messages = new CounterCells(1);
 
+    private final Ticker ticker;
+
+    Latencies(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
     /** Whether the message at hand is one to be timed. */
     public boolean isDue() {
         return messages.add(0, 1) % TIMED_OF == 1;
     }
 
     /** Now, as {@link Message#arrival} has it: in microseconds, begins anew after 71 minutes. */
-    public static int moment() {
-        return (int) TimeUnit.NANOSECONDS.toMicros(System.nanoTime()) | 1;
+    public static int moment(Ticker ticker) {
+        return (int) TimeUnit.NANOSECONDS.toMicros(ticker.nanoTime()) | 1;
     }
 
-    private static long nanosSince(int moment) {
-        int micros = moment() - moment;
+    private long nanosSince(int moment) {
+        int micros = moment(ticker) - moment;
         return micros < 0 && micros > -CLOCK_ERROR_MICROS_MAX
                 ? 0
                 : TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(micros));

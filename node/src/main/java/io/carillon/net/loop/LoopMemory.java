@@ -5,7 +5,6 @@ import io.carillon.loop.OnEventLoop;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetric;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
-import io.netty.util.internal.PlatformDependent;
 
 /**
  * Accounts for the memory that the clients of one event loop hold together. Each has limits of its
@@ -44,17 +43,13 @@ public final class LoopMemory {
     }
 
     /** The share of one loop in a process with so many. */
-    static LoopMemory ofProcess(int loops) {
-        long buffers = PlatformDependent.maxDirectMemory();
+    public static LoopMemory share(long heap, long buffers, int loops) {
         // Where memory is little, one packet as large as may be has room at each loop all the same.
         long unfinished =
                 Math.max(
                         buffers / UNFINISHED_PART / loops,
                         Math.min(buffers / PACKET_PART, ONE_PACKET_BYTES));
-        return new LoopMemory(
-                Runtime.getRuntime().maxMemory() / QUEUES_PART / loops,
-                buffers / 4 * 3,
-                unfinished);
+        return new LoopMemory(heap / QUEUES_PART / loops, buffers / 4 * 3, unfinished);
     }
 
     /** The queue of a session has changed its size in bytes. */

@@ -14,9 +14,10 @@ import io.carillon.cluster.ownership.Ownership;
 import io.carillon.cluster.ownership.ZoneTolerance;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.group.ReplicaStats;
-import io.carillon.cluster.scaling.RequestFiles;
+import io.carillon.cluster.scaling.RequestStore;
 import io.carillon.cluster.scaling.Scaling;
 import io.carillon.loop.Loop;
+import io.carillon.node.environment.Environment;
 import io.carillon.shard.api.ShardSize;
 import java.io.IOException;
 import java.util.Set;
@@ -35,7 +36,8 @@ final class ClusterControl implements ClusterAdmin {
     private final ClusterCore core;
     private final RaftLog<?> log;
     private final Loop loop;
-    private final RequestFiles requests;
+    private final Environment environment;
+    private final RequestStore requests;
     private final IntFunction<CompletableFuture<ShardSize>> sizes;
 
     /**
@@ -49,12 +51,14 @@ final class ClusterControl implements ClusterAdmin {
             ClusterCore core,
             RaftLog<?> log,
             Loop loop,
-            RequestFiles requests,
+            Environment environment,
+            RequestStore requests,
             IntFunction<CompletableFuture<ShardSize>> sizes) {
         this.cluster = cluster;
         this.core = core;
         this.log = log;
         this.loop = loop;
+        this.environment = environment;
         this.requests = requests;
         this.sizes = sizes;
     }
@@ -195,9 +199,9 @@ final class ClusterControl implements ClusterAdmin {
         await(CompletableFuture.runAsync(task, loop));
     }
 
-    private static <T> T await(CompletableFuture<T> result) throws Refused {
+    private <T> T await(CompletableFuture<T> result) throws Refused {
         try {
-            return result.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+            return environment.await(result, TimeUnit.SECONDS.toMillis(WAIT_SECONDS_MAX));
         } catch (ExecutionException e) {
             String message = e.getCause() == null ? null : e.getCause().getMessage();
             throw refused(message == null ? e.toString() : message);

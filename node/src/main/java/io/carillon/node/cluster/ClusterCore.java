@@ -36,6 +36,7 @@ import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.Space;
 import io.carillon.topic.DeliveryLoops;
+import io.netty.util.concurrent.Ticker;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -159,9 +160,9 @@ public final class ClusterCore {
         return traffic.dispatcher();
     }
 
-    /** Times deliveries across nodes. It reads the real clock, so the simulator omits it. */
-    void timeDeliveries(BooleanSupplier enabled) {
-        peers.clocks().start(loop, ends.dispatcher(), enabled);
+    /** Times deliveries across nodes. */
+    void timeDeliveries(Ticker ticker, BooleanSupplier enabled) {
+        peers.clocks().start(loop, ends.dispatcher(), ticker, enabled);
     }
 
     /** The numbers of this node as one of several; any thread. */

@@ -1,34 +1,27 @@
 package io.carillon.node.cluster;
 
-import io.carillon.admin.Backups;
 import io.carillon.admin.ClusterAdmin;
 import io.carillon.admin.OtherNodes;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
-import io.carillon.cluster.link.grpc.GrpcLinks;
+import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.link.grpc.LinkException;
 import io.carillon.cluster.link.grpc.LinkTls;
-import io.carillon.cluster.membership.ClusterMember;
 import io.carillon.cluster.membership.ClusterTime;
 import io.carillon.cluster.membership.JoinFailed;
-import io.carillon.cluster.membership.LookupMap;
 import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.membership.Members;
-import io.carillon.cluster.membership.SharedMap;
-import io.carillon.cluster.membership.SharedMapSettings;
-import io.carillon.cluster.messaging.HostResolver;
 import io.carillon.cluster.messaging.LateBindings;
-import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
-import io.carillon.cluster.protocol.LookupPages;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.scaling.OperatorRequests;
 import io.carillon.cluster.scaling.RequestReader;
+import io.carillon.cluster.scaling.RequestStore;
 import io.carillon.cluster.scaling.Scaling;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
@@ -49,6 +42,10 @@ import io.carillon.node.cluster.kubernetes.StatefulSetScaling;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.DataVolume;
+import io.carillon.node.environment.Environment;
+import io.carillon.node.environment.Membership;
+import io.carillon.node.environment.PeerNetwork;
 import io.carillon.pem.LoadedCertificates;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
@@ -64,52 +61,50 @@ import io.netty.channel.ChannelHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node as one of several, as it is in production: a {@link ClusterCore} with links over gRPC, a
- * member of Hazelcast's and threads of their own. Its steps are those of the core; {@link #join}
- * finds the other nodes.
- */
+/** A cluster node: a {@link ClusterCore} with the log, links and membership of its environment. */
 public final class ClusterNode implements Deployment {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
-    private static final long STEP_SECONDS_MAX = 30;
+    private static final long STEP_MILLIS_MAX = 30_000;
     private static final long REATTACH_MILLIS = 5_000;
 
     private final ClusterSetup setup;
     private final Store store;
     private final RaftLog<ShardRecord> log;
-    private final GrpcLinks links;
+    private final PeerNetwork links;
+    private final Environment environment;
+    private final RequestStore requests;
     private final ClusterCore core;
     private final GuardedClock time;
     private final Optional<StatefulSetScaling> statefulSet;
     private final Consumer<@Nullable String> readiness;
     private final FeatureLevel features;
-    private volatile @Nullable ClusterMember member;
+    private volatile @Nullable Membership member;
     private @Nullable SharedBans bans;
 
     private ClusterNode(
             ClusterSetup setup,
             Store store,
             RaftLog<ShardRecord> log,
-            GrpcLinks links,
+            PeerNetwork links,
+            Environment environment,
             ClusterCore core,
             GuardedClock time,
             FeatureLevel features,
@@ -122,7 +117,9 @@ public final class ClusterNode implements Deployment {
         this.time = time;
         this.features = features;
         this.readiness = readiness;
-        OperatorRequests files = new RequestReader(setup.requests());
+        this.environment = environment;
+        this.requests = environment.cluster().scalingRequests();
+        OperatorRequests files = new RequestReader(requests, environment.background());
         this.statefulSet =
                 setup.config()
                         .statefulSet()
@@ -135,13 +132,15 @@ public final class ClusterNode implements Deployment {
      *
      * @param eventLoops how many delivery loops these have
      * @param time goes by that of the cluster once others are met
-     * @param entrance stands at the socket that other nodes dial; see {@link GrpcLinks#start}
+     * @param entrance stands at the socket that other nodes dial
      * @param readiness told why the node is not ready, or null when it is
      * @throws StartException if an address can't be bound, with the next step
      */
     public static ClusterNode open(
             CarillonConfig config,
             Store store,
+            DataVolume volume,
+            Environment environment,
             ReplicatedMetadata metadata,
             SyncPolicy sync,
             int eventLoops,
@@ -149,38 +148,40 @@ public final class ClusterNode implements Deployment {
             ChannelHandler entrance,
             Consumer<@Nullable String> readiness)
             throws StartException {
-        refuseBackup(config, store);
+        refuseBackup(config, store, volume);
         NodeId self = new NodeId(config.get(NodeKeys.NAME));
-        SecureRandom random = new SecureRandom(); // a disk's number is drawn by it
+        RandomGenerator random = environment.random(); // a disk's number is drawn by it
         LateBindings ends = new LateBindings(self);
         RaftLog<ShardRecord> log =
-                RaftLog.start(
-                        self,
-                        store,
-                        ends.transport(),
-                        ClusterSetup.raft(config, sync),
-                        ends.leaders(),
-                        random.nextLong());
+                environment
+                        .cluster()
+                        .startRaftLog(
+                                self,
+                                store,
+                                ends,
+                                ClusterSetup.raft(config, sync),
+                                random.nextLong());
         try {
             Incarnation incarnation = new Incarnation(log.disk(), log.start(), random.nextLong());
             ClusterSetup setup = new ClusterSetup(config, incarnation);
-            GrpcLinks links =
-                    GrpcLinks.start(
-                            setup.peerBind(),
-                            setup.tls(),
-                            entrance,
-                            setup.identity(),
-                            setup.links(),
-                            ends.handler(),
-                            ends.listener());
+            PeerNetwork links =
+                    environment
+                            .cluster()
+                            .listen(
+                                    setup.peerBind(),
+                                    setup.tls(),
+                                    entrance,
+                                    setup.identity(),
+                                    setup.links(),
+                                    ends);
             ClusterCore core =
                     new ClusterCore(
                             setup.core(),
                             new CoreHost(
                                     store,
                                     links.loop(),
-                                    InstantSource.system(),
-                                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                                    environment.wallClock(),
+                                    environment::monotonicMillis,
                                     links.links(),
                                     log,
                                     ends,
@@ -188,7 +189,15 @@ public final class ClusterNode implements Deployment {
                             eventLoops);
 
             return new ClusterNode(
-                    setup, store, log, links, core, time, metadata.features(), readiness);
+                    setup,
+                    store,
+                    log,
+                    links,
+                    environment,
+                    core,
+                    time,
+                    metadata.features(),
+                    readiness);
         } catch (LinkException e) {
             log.close();
             throw new StartException(String.valueOf(e.getMessage()));
@@ -196,10 +205,11 @@ public final class ClusterNode implements Deployment {
     }
 
     /** What a node has promised to others since its backup, it would not know. */
-    private static void refuseBackup(CarillonConfig config, Store store) throws StartException {
+    private static void refuseBackup(CarillonConfig config, Store store, DataVolume volume)
+            throws StartException {
         if (new StoredBootstrapRecord(store, ClusterCore.SPACE).held() == null) {
-            Backups.adopt(config.dataDir()); // there were no others
-        } else if (config.get(ClusterKeys.SIZE) > 1 && Backups.isCopy(config.dataDir())) {
+            volume.adoptBackup(); // there were no others
+        } else if (config.get(ClusterKeys.SIZE) > 1 && volume.isBackup()) {
             throw new StartException(
                     "node.dataDir "
                             + config.dataDir()
@@ -234,7 +244,7 @@ public final class ClusterNode implements Deployment {
         core.figures().count(metrics);
         metrics.read(
                 Metric.CLUSTER_NODES_LINKED,
-                () -> Optional.ofNullable(member).map(ClusterMember::linkedCount).orElse(0));
+                () -> Optional.ofNullable(member).map(Membership::linkedCount).orElse(0));
         metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> core.health().quorums().lost().size());
         metrics.read(Metric.CLUSTER_ZONES, () -> core.health().zones().zones().size());
         metrics.read(
@@ -253,7 +263,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public void share(Bans known) {
-        bans = known.isReplicated() ? null : new SharedBans(known);
+        bans = known.isReplicated() ? null : new SharedBans(known, environment.background());
     }
 
     @Override
@@ -268,7 +278,8 @@ public final class ClusterNode implements Deployment {
                 core,
                 log,
                 links.loop(),
-                setup.requests(),
+                environment,
+                requests,
                 shards::size);
     }
 
@@ -308,7 +319,8 @@ public final class ClusterNode implements Deployment {
             throws StartException {
         return onLoop(
                 () -> {
-                    core.timeDeliveries(shards.features().gate(Capability.PEER_CLOCKS));
+                    core.timeDeliveries(
+                            environment.ticker(), shards.features().gate(Capability.PEER_CLOCKS));
                     return core.serve(shards, eventLoops, publisher);
                 });
     }
@@ -348,54 +360,47 @@ public final class ClusterNode implements Deployment {
     @Override
     public void join(ObjIntConsumer<String> parting, Runnable missed) throws StartException {
         RemovedNodeCheck.check(
-                setup.requests(),
+                requests,
                 new StoredBootstrapRecord(store, ClusterCore.SPACE).held(),
                 setup.core().placement().voter(),
                 log);
         CompletableFuture<Void> finalized = features.reached(Capability.LINKED_MEMBERSHIP);
-        MemberSettings settings = setup.member(links.address().getPort());
-        ClusterMember joining;
+        MemberSettings settings = setup.member(links.port());
+        Membership joining;
         try {
             joining =
-                    ClusterMember.start(
-                            settings,
-                            links.loop(),
-                            InstantSource.system(),
-                            links.tls(),
-                            finalized,
-                            mayRunOlderRelease(settings.card().peer().port()));
+                    links.join(
+                            settings, finalized, mayRunOlderRelease(settings.card().peer().port()));
         } catch (JoinFailed e) {
             throw new StartException(String.valueOf(e.getMessage()));
         }
         member = joining;
         ClusterTime shared =
                 new ClusterTime(
-                        InstantSource.system(),
+                        environment.wallClock(),
                         joining.sharedMillis(),
                         joining.members(),
                         time,
                         core.joined()::isDone);
-        SharedMap clocks = joining.map("clocks", shared, shared, SharedMapSettings.DEFAULT);
+        BiConsumer<String, byte[]> clocks = joining.map("clocks", shared, shared);
         links.loop().offer(() -> shared.shareThrough(clocks, links.loop()));
         links.loop().offer(() -> joining.members().listen(shared));
-        joining.linkThrough(links.calls(), shared::observed);
-        LookupMap pages = joining.lookupMap("wants", core::rewritePages);
-        SharedMap said =
-                joining.map("leaders", core.ownPart(), core.follower(), SharedMapSettings.DEFAULT);
+        joining.includeLinkedNodes(shared);
+        SharedPages pages =
+                joining.pages(core::rewritePages, finalized::isDone, core.joined()::isDone);
+        BiConsumer<String, byte[]> said = joining.map("leaders", core.ownPart(), core.follower());
         SharedBans known = bans;
         if (known != null) {
-            known.shareThrough(
-                    joining.map("bans", known, known, SharedMapSettings.DEFAULT), links.loop());
+            known.shareThrough(joining.map("bans", known, known), links.loop());
         }
         onLoop(
                 () -> {
                     core.join(
                             new ClusterServices(
                                     joining.members(),
-                                    HostResolver.SYSTEM,
-                                    new LookupPages(
-                                            pages, finalized::isDone, core.joined()::isDone),
-                                    said::put,
+                                    links.resolver(),
+                                    pages,
+                                    said,
                                     readiness,
                                     parting,
                                     missed));
@@ -432,7 +437,7 @@ public final class ClusterNode implements Deployment {
         // Anyone can fail a handshake, so that alone does not make the cluster unhealthy.
         if (!problems.isEmpty()) {
             Optional.ofNullable(member)
-                    .flatMap(ClusterMember::tlsFailure)
+                    .flatMap(Membership::tlsFailure)
                     .ifPresent(problems::addFirst);
         }
         return problems;
@@ -447,11 +452,15 @@ public final class ClusterNode implements Deployment {
                 || !members.hasMajority() && log.replicas().isEmpty()) {
             return;
         }
-        statefulSet.ifPresent(
-                each -> each.decommissionIfRemoved(scaling.counted(), () -> hasLeft(scaling)));
+        statefulSet.ifPresent(each -> each.decommissionIfRemoved(scaling.counted(), this::hasLeft));
     }
 
-    private boolean hasLeft(Scaling scaling) {
+    /** Whether this node is decommissioned and may be stopped permanently. Blocks. */
+    public boolean hasLeft() {
+        Scaling scaling = core.scaling();
+        if (scaling == null) {
+            return false;
+        }
         try {
             return onLoop(
                     () -> {
@@ -463,58 +472,61 @@ public final class ClusterNode implements Deployment {
         }
     }
 
-    /** Hands on what this node leads; see {@link ClusterCore#drain}. Blocks, at most 30 s. */
     @Override
-    public void drain() {
-        try {
-            DrainReport done =
-                    CompletableFuture.supplyAsync(core::drain, links.loop())
-                            .thenCompose(Function.identity())
-                            .get(STEP_SECONDS_MAX, TimeUnit.SECONDS);
-            LOG.info(
-                    "transferred the leadership of {} shards in {} ms{}",
-                    done.moved().size(),
-                    done.millis(),
-                    done.isComplete() ? "" : "; left: " + done.left());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.info("leadership transfer failed: {}", e.toString());
-        }
+    public CompletableFuture<?> drain() {
+        return step(core::drain)
+                .handle(
+                        (done, failure) -> {
+                            if (done == null) {
+                                LOG.info("leadership transfer failed: {}", String.valueOf(failure));
+                            } else {
+                                LOG.info(
+                                        "transferred the leadership of {} shards in {} ms{}",
+                                        done.moved().size(),
+                                        done.millis(),
+                                        done.isComplete() ? "" : "; left: " + done.left());
+                            }
+                            return null;
+                        });
+    }
+
+    @Override
+    public CompletableFuture<?> announceLeaving() {
+        return step(core::leave)
+                .exceptionally(
+                        failure -> {
+                            LOG.info(
+                                    "could not notify other nodes that this node has stopped publishing: {}",
+                                    failure.toString());
+                            return null;
+                        });
     }
 
     /** Leaves the cluster and closes links and log. Blocks. */
     @Override
     public void close() {
-        ClusterMember leaving = member;
+        Membership leaving = member;
         if (leaving != null) {
-            announceLeaving();
             leaving.leave();
         }
         log.close(); // its shards tell the routes that they are not led here any more
         links.close();
     }
 
-    /** Before this node is no member: whoever misses one that may go on waits for seconds. */
-    private void announceLeaving() {
-        try {
-            CompletableFuture.supplyAsync(core::leave, links.loop())
-                    .thenCompose(Function.identity())
-                    .get(STEP_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.info(
-                    "could not notify other nodes that this node has stopped publishing: {}",
-                    e.toString());
-        }
+    private <T> CompletableFuture<T> step(Supplier<CompletableFuture<T>> task) {
+        return environment
+                .background()
+                .within(
+                        STEP_MILLIS_MAX,
+                        CompletableFuture.supplyAsync(task, links.loop())
+                                .thenCompose(Function.identity()));
     }
 
     /** Does it on the cluster loop, and waits for it. */
     private <T> T onLoop(Supplier<T> task) throws StartException {
         try {
-            return CompletableFuture.supplyAsync(task, links.loop())
-                    .get(STEP_SECONDS_MAX, TimeUnit.SECONDS);
+            return environment.await(
+                    CompletableFuture.supplyAsync(task, links.loop()), STEP_MILLIS_MAX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("interrupted while the node joined its cluster");

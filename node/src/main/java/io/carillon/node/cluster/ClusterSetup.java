@@ -17,7 +17,6 @@ import io.carillon.cluster.ownership.founding.BootstrapRules;
 import io.carillon.cluster.protocol.LiveIncarnations;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
-import io.carillon.cluster.scaling.RequestFiles;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.MemoryBudget;
 import io.carillon.config.cluster.ClusterKeys;
@@ -158,11 +157,6 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
 
     InetSocketAddress peerBind() {
         return config.addresses().peerBind().toSocketAddress();
-    }
-
-    /** What the operator asks for at this node. */
-    RequestFiles requests() {
-        return new RequestFiles(config.dataDir());
     }
 
     static RaftSettings raft(CarillonConfig config, SyncPolicy sync) {

@@ -5,7 +5,7 @@ import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.cluster.scaling.RequestFiles;
+import io.carillon.cluster.scaling.RequestStore;
 import io.carillon.node.deployment.StartException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class RemovedNodeCheck {
      * @throws StartException if it is asked to leave and has nothing left to give up
      */
     public static void check(
-            RequestFiles requests, @Nullable BootstrapStatus held, Voter self, RaftLog<?> log)
+            RequestStore requests, @Nullable BootstrapStatus held, Voter self, RaftLog<?> log)
             throws StartException {
         BootstrapRecord bootstrapRecord =
                 held == null || !held.founded() ? null : held.bootstrapRecord();

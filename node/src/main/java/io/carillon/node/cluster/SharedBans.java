@@ -5,13 +5,14 @@ import io.carillon.ban.Bans;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.membership.Follower;
 import io.carillon.cluster.membership.OwnPart;
-import io.carillon.cluster.membership.SharedMap;
 import io.carillon.loop.Loop;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,17 +21,19 @@ public final class SharedBans implements OwnPart, Follower {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
     private final Bans bans;
+    private final Executor background;
 
-    public SharedBans(Bans bans) {
+    public SharedBans(Bans bans, Executor background) {
+        this.background = background;
         this.bans = bans;
     }
 
     /** Tells each change from now on; the map begins with all there are. */
-    public void shareThrough(SharedMap map, Loop loop) {
+    public void shareThrough(BiConsumer<String, byte[]> map, Loop loop) {
         bans.listen(
                 ban -> {
                     if (!bans.isReplicated()) {
-                        loop.offer(() -> map.put(ban.key(), ban.toBytes()));
+                        loop.offer(() -> map.accept(ban.key(), ban.toBytes()));
                     }
                 });
     }
@@ -63,7 +66,7 @@ public final class SharedBans implements OwnPart, Follower {
             }
         }
         // Taking them up blocks on the disk. One that is gone has ended, here as well.
-        Thread.startVirtualThread(() -> bans.mergeLegacy(heard));
+        background.execute(() -> bans.mergeLegacy(heard));
     }
 
     @Override

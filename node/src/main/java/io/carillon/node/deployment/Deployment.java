@@ -130,8 +130,18 @@ public interface Deployment extends AutoCloseable {
         return List.of();
     }
 
-    /** Hands on what the node leads. Blocks. */
-    void drain();
+    /** Transfers the node's leaderships. Completes within 30 s. */
+    default CompletableFuture<?> drain() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Releases the lease, so that peers need not wait for it after {@link #close}. Completes within
+     * 30 s.
+     */
+    default CompletableFuture<?> announceLeaving() {
+        return CompletableFuture.completedFuture(null);
+    }
 
     @Override
     void close();

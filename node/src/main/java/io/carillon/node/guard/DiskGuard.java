@@ -5,13 +5,12 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.metrics.Readiness;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.environment.DataVolume;
+import io.carillon.node.environment.Environment;
 import io.carillon.shard.Shards;
 import io.carillon.storage.StorageException;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +28,7 @@ public final class DiskGuard implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final Path dataDir;
-    private final FileStore disk;
+    private final DataVolume disk;
     private final long freeBytesMin;
     private final long budgetBytes;
     private final LongSupplier storeBytes;
@@ -38,23 +37,27 @@ public final class DiskGuard implements AutoCloseable {
     private final ScheduledFuture<?> checks;
 
     /** Measuring a stalled disk blocks, so it must not happen on an event loop. */
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("disk-guard").factory());
+    private final ScheduledExecutorService timer;
 
     private boolean low;
 
     private DiskGuard(
-            CarillonConfig config, LongSupplier storeBytes, Shards shards, Readiness readiness)
+            CarillonConfig config,
+            DataVolume disk,
+            Environment environment,
+            LongSupplier storeBytes,
+            Shards shards,
+            Readiness readiness)
             throws IOException {
         this.dataDir = config.dataDir().toAbsolutePath().normalize();
-        this.disk = Files.getFileStore(dataDir);
-        this.freeBytesMin = freeBytesMin(config);
+        this.disk = disk;
+        this.freeBytesMin = freeBytesMin(config, disk.totalBytes());
         this.budgetBytes = config.get(StorageKeys.QUEUE_BUDGET);
         this.storeBytes = storeBytes;
         this.shards = shards;
         this.readiness = readiness;
-        measureBudget(disk.getUsableSpace()); // before the first message arrives
+        measureBudget(disk.freeBytes()); // before the first message arrives
+        this.timer = environment.startTimer("disk-guard");
         this.checks =
                 timer.scheduleWithFixedDelay(
                         this::check, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
@@ -68,10 +71,15 @@ public final class DiskGuard implements AutoCloseable {
      * @throws StartException if the disk of the directory can't be asked
      */
     public static DiskGuard start(
-            CarillonConfig config, LongSupplier storeBytes, Shards shards, Readiness readiness)
+            CarillonConfig config,
+            DataVolume disk,
+            Environment environment,
+            LongSupplier storeBytes,
+            Shards shards,
+            Readiness readiness)
             throws StartException {
         try {
-            return new DiskGuard(config, storeBytes, shards, readiness);
+            return new DiskGuard(config, disk, environment, storeBytes, shards, readiness);
         } catch (IOException e) {
             throw new StartException(
                     "cannot read the free space of " + config.dataDir() + ": " + e);
@@ -79,12 +87,25 @@ public final class DiskGuard implements AutoCloseable {
     }
 
     /** The effective {@code storage.diskFreeMin}, whose default shrinks on a small volume. */
-    public static long freeBytesMin(CarillonConfig config) {
+    private static long freeBytesMin(CarillonConfig config, long total) {
         long bytes = config.get(StorageKeys.DISK_FREE_MIN);
-        long total = config.dataDir().toFile().getTotalSpace();
+
         return config.isGiven(StorageKeys.DISK_FREE_MIN) || total == 0
                 ? bytes
                 : Math.min(bytes, total / 16);
+    }
+
+    public long freeBytesMin() {
+        return freeBytesMin;
+    }
+
+    /** 0 if it cannot be measured. Blocks on the disk. */
+    public long freeBytes() {
+        try {
+            return disk.freeBytes();
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     private void measureBudget(long free) {
@@ -94,7 +115,7 @@ public final class DiskGuard implements AutoCloseable {
                     .setVolume(
                             Volume.of(
                                     budgetBytes,
-                                    disk.getTotalSpace(),
+                                    disk.totalBytes(),
                                     free - freeBytesMin,
                                     storeBytes.getAsLong()));
         } catch (IOException | StorageException e) {
@@ -107,7 +128,7 @@ public final class DiskGuard implements AutoCloseable {
     private void check() {
         long free;
         try {
-            free = disk.getUsableSpace();
+            free = disk.freeBytes();
         } catch (IOException e) {
             LOG.warn("the free space of the disk is unknown: {}", e.toString());
             return;

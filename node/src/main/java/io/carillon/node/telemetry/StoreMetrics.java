@@ -1,16 +1,15 @@
 package io.carillon.node.telemetry;
 
 import io.carillon.budget.DiskBudget;
-import io.carillon.config.CarillonConfig;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
+import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksFigure;
 import io.carillon.storage.rocks.RocksStore;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -43,20 +42,23 @@ public final class StoreMetrics {
                         DiskBudget.Borrower::secondsLeft);
     }
 
-    public static void count(
-            BrokerMetrics.Builder metrics, RocksStore store, Shards shards, CarillonConfig config) {
+    public static void count(BrokerMetrics.Builder metrics, RocksStore store) {
         ROCKS.forEach((metric, figure) -> metrics.read(metric, () -> store.read(figure)));
-        DiskBudget budget = shards.diskSpace().budget();
-        Path disk = config.dataDir();
-        long freeMin = DiskGuard.freeBytesMin(config);
+
         metrics.read(
                         Metric.STORE_WRITES_SLOWED,
                         () -> store.read(RocksFigure.DELAYED_WRITE_RATE) > 0 ? 1 : 0)
-                .read(Metric.STORE_FAILED, () -> store.failure() == null ? 0 : 1)
-                .read(Metric.STORE_WRITES, store::writes)
+                .read(Metric.STORE_WRITES, store::writes);
+    }
+
+    /** The metrics that do not depend on the storage engine. */
+    public static void count(
+            BrokerMetrics.Builder metrics, Store store, DiskGuard disk, Shards shards) {
+        DiskBudget budget = shards.diskSpace().budget();
+        metrics.read(Metric.STORE_FAILED, () -> store.failure() == null ? 0 : 1)
                 .read(Metric.STORE_BYTES, store::diskBytes)
-                .read(Metric.DISK_FREE_BYTES, () -> disk.toFile().getUsableSpace())
-                .read(Metric.DISK_FREE_MIN_BYTES, () -> freeMin)
+                .read(Metric.DISK_FREE_BYTES, disk::freeBytes)
+                .read(Metric.DISK_FREE_MIN_BYTES, disk::freeBytesMin)
                 .read(Metric.DISK_BUDGET_BYTES, budget::limitBytes)
                 .read(Metric.DISK_BUDGET_USED_BYTES, budget::borrowedBytes)
                 .read(Metric.DISK_FULL, () -> shards.fullDisk() == null ? 0 : 1);

@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Publishes the broker's own topics at an interval, and keeps the last of each for new subscribers.
@@ -31,11 +32,14 @@ import java.util.function.Consumer;
 @AnyThread
 public final class SysPublisher implements RetainedSource {
     private final Provenance provenance;
+    private final LongSupplier monotonicMillis;
     private final MessageProperties properties;
     private volatile List<RetainedRow> last = List.of();
 
     /** The nodes of a cluster share the topics, so each names itself in a user property. */
-    public SysPublisher(Provenance provenance, Optional<String> clusterNode) {
+    public SysPublisher(
+            Provenance provenance, Optional<String> clusterNode, LongSupplier monotonicMillis) {
+        this.monotonicMillis = monotonicMillis;
         this.properties =
                 clusterNode
                         .map(name -> MessageProperties.NONE.plus("carillon-node", name))
@@ -49,7 +53,7 @@ public final class SysPublisher implements RetainedSource {
             ShardRouter router,
             ScheduledExecutorService timer,
             long intervalMillis) {
-        SysTopics topics = new SysTopics(metrics, Version.TEXT, nowMillis());
+        SysTopics topics = new SysTopics(metrics, Version.TEXT, monotonicMillis.getAsLong());
         ScheduledFuture<?> ticks =
                 timer.scheduleAtFixedRate(
                         () -> publish(topics, router), 0, intervalMillis, TimeUnit.MILLISECONDS);
@@ -72,7 +76,7 @@ public final class SysPublisher implements RetainedSource {
 
     private void publish(SysTopics topics, ShardRouter router) {
         List<RetainedRow> rows =
-                topics.tick(nowMillis()).entrySet().stream()
+                topics.tick(monotonicMillis.getAsLong()).entrySet().stream()
                         .map(topic -> row(topic.getKey(), topic.getValue()))
                         .toList();
         last = rows;
@@ -106,9 +110,5 @@ public final class SysPublisher implements RetainedSource {
         Message message = Message.of(Topic.of(topic), payload.getBytes(StandardCharsets.UTF_8));
         return new RetainedRow(
                 provenance.stamp(message.with(properties), null, null), QoS.AT_MOST_ONCE);
-    }
-
-    private static long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 }

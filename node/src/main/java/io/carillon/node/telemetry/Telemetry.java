@@ -12,7 +12,6 @@ import io.carillon.metrics.Table;
 import io.carillon.net.http.HttpEndpoint;
 import io.carillon.node.deployment.StartException;
 import io.carillon.release.Version;
-import io.carillon.storage.Store;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -20,27 +19,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Serves the node's metrics and health over HTTP. */
 @AnyThread
 public final class Telemetry implements AutoCloseable {
-    private static final long STORE_CHECK_SECONDS = 1;
 
     private record Exporter(PrometheusPage page, Optional<HttpEndpoint> endpoint) {}
 
     private final Readiness readiness;
     private final Optional<Exporter> exporter;
-    private final ScheduledFuture<?> storeChecks;
 
-    private Telemetry(
-            Readiness readiness, Optional<Exporter> exporter, ScheduledFuture<?> storeChecks) {
+    private Telemetry(Readiness readiness, Optional<Exporter> exporter) {
         this.readiness = readiness;
         this.exporter = exporter;
-        this.storeChecks = storeChecks;
     }
 
     /**
@@ -52,19 +44,15 @@ public final class Telemetry implements AutoCloseable {
             CarillonConfig config,
             BrokerMetrics metrics,
             Supplier<List<String>> standing,
-            Readiness readiness,
-            Store store,
-            ScheduledExecutorService timer)
+            Readiness readiness)
             throws StartException {
         readiness.notReady("start", "the node is starting");
         Optional<Exporter> exporter =
                 config.get(HttpKeys.ENABLED) || config.admin().enabled()
                         ? Optional.of(open(config, metrics, standing, readiness))
                         : Optional.empty();
-        ScheduledFuture<?> storeChecks =
-                timer.scheduleAtFixedRate(
-                        () -> check(store, readiness), 0, STORE_CHECK_SECONDS, TimeUnit.SECONDS);
-        return new Telemetry(readiness, exporter, storeChecks);
+
+        return new Telemetry(readiness, exporter);
     }
 
     /** Shows more of the node's numbers. */
@@ -97,7 +85,7 @@ public final class Telemetry implements AutoCloseable {
 
     @Override
     public void close() {
-        storeChecks.cancel(false);
+
         exporter.ifPresent(
                 open -> {
                     open.endpoint().ifPresent(HttpEndpoint::close);
@@ -130,13 +118,6 @@ public final class Telemetry implements AutoCloseable {
                     e.getMessage()
                             + "; choose another address for http.bind, or set http.enabled to"
                             + " false");
-        }
-    }
-
-    private static void check(Store store, Readiness readiness) {
-        String failure = store.failure();
-        if (failure != null) {
-            readiness.notReady("store", failure);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.shard.api;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.session.QueueLimits;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,7 @@ public final class InternalQueues {
         changed.removeIf(id -> Objects.equals(limits.get(id), next.get(id)));
         changed.addAll(provisional);
         provisional.clear();
-        limits = Map.copyOf(next);
+        limits = new HashMap<>(next);
         hasSinks = next.keySet().stream().anyMatch(QueueKind.SINK::names);
         complete = isComplete;
         if (complete) {

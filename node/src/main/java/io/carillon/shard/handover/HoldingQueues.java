@@ -16,7 +16,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.state.ShardContext;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -31,7 +31,7 @@ public final class HoldingQueues {
     private final ShardContext shard;
     private final LongSupplier sessionNumbers;
     private final Map<String, HoldingQueue> byGroup = new HashMap<>();
-    private final Set<HoldingQueue> all = new HashSet<>();
+    private final Set<HoldingQueue> all = new LinkedHashSet<>();
 
     public HoldingQueues(ShardContext shard, LongSupplier sessionNumbers) {
         this.shard = shard;

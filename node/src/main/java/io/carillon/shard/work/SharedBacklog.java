@@ -1,7 +1,7 @@
 package io.carillon.shard.work;
 
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,13 +14,13 @@ final class SharedBacklog implements Backlog {
     private final Line suspects = new Line();
 
     /** Workers that finish their jobs in order to take a suspect; at most one per suspect. */
-    private final Set<Worker> reserved = new HashSet<>();
+    private final Set<Worker> reserved = new LinkedHashSet<>();
 
     private static final class Line {
         final TreeMap<Long, Job> jobs = new TreeMap<>();
 
         /** The worker has skipped all jobs below this position. */
-        final Map<Worker, Long> cursors = new HashMap<>();
+        final Map<Worker, Long> cursors = new LinkedHashMap<>();
 
         void add(Job job) {
             jobs.put(job.seq, job);

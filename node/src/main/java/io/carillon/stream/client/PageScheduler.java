@@ -28,8 +28,8 @@ final class PageScheduler {
     private final PartitionCalls calls;
     private final long slots;
     private final SequencedSet<Job> queued = new LinkedHashSet<>();
-    private final Set<Slot> running = new HashSet<>();
-    private final Set<Slot> overdue = new HashSet<>();
+    private final Set<Slot> running = new LinkedHashSet<>();
+    private final Set<Slot> overdue = new LinkedHashSet<>();
     private boolean starting;
     private boolean checkScheduled;
 

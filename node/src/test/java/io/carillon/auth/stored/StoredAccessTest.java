@@ -53,7 +53,12 @@ final class StoredAccessTest {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
     private final AtomicLong now = new AtomicLong(1);
     private final StoredAccess stored =
-            new StoredAccess(store, () -> Instant.ofEpochMilli(now.get()));
+            new StoredAccess(
+                    store,
+                    () -> Instant.ofEpochMilli(now.get()),
+                    Thread::startVirtualThread,
+                    1 << 30,
+                    true);
     private final GlobalPasswords passwords = new GlobalPasswords(stored, null);
     private final NewPassword secret = NewPassword.generate();
     private final StoredUser ann = StoredUser.EMPTY.withHashes(secret.hash(true, Optional.empty()));
@@ -181,7 +186,8 @@ final class StoredAccessTest {
     @Test
     void anUnusedAccountLeavesTheHeap() {
         put(AccessTables.USERS, "bob", ann.encode());
-        AccountCache cache = new AccountCache(store, 1, (_, _) -> {});
+        AccountCache cache =
+                new AccountCache(store, Thread::startVirtualThread, 1, true, (_, _) -> {});
         var first = new WeakReference<>(cache.load("ann").join());
         UserAccount second = cache.load("bob").join();
         await().atMost(1, TimeUnit.MINUTES)

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>The queue has no bound of its own, since {@link #execute} can neither block nor refuse: who
  * feeds a loop from outside holds back when {@link #pending()} is high.
  */
-public final class ThreadLoop implements Loop, AutoCloseable {
+public final class ThreadLoop implements OwnedLoop {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.loop");
 
     /** Tasks in one turn; then what the turn collected is written. */
@@ -153,7 +153,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         return thread.getName();
     }
 
-    /** Tasks that threw so far. Any thread. */
+    @Override
     public long failures() {
         return guard.failures();
     }

@@ -14,14 +14,14 @@ sealed interface Change {
     record Put(Space space, byte[] key, byte[] value) implements Change {
         @Override
         public void applyTo(SpaceMap map) {
-            map.forWriting().put(key, value);
+            map.put(key, value);
         }
     }
 
     record Delete(Space space, byte[] key) implements Change {
         @Override
         public void applyTo(SpaceMap map) {
-            map.forWriting().remove(key);
+            map.remove(key);
         }
     }
 
@@ -29,7 +29,7 @@ sealed interface Change {
         @Override
         public void applyTo(SpaceMap map) {
             if (Arrays.compareUnsigned(from, to) < 0) {
-                map.forWriting().subMap(from, to).clear();
+                map.removeRange(from, to);
             }
         }
     }

@@ -136,6 +136,20 @@ public final class MemoryStore implements Store {
         notifyAll();
     }
 
+    /** The size of all keys and values. */
+    public synchronized long bytes() {
+        long sum = 0;
+        for (SpaceMap map : written.values()) {
+            sum += map.bytes();
+        }
+        return sum;
+    }
+
+    /** A copy of the keys of a space, in order. */
+    public synchronized List<byte[]> keys(Space space) {
+        return map(space).forReading().keySet().stream().map(byte[]::clone).toList();
+    }
+
     /** Syncs that completed. */
     public synchronized long syncs() {
         return syncs;
@@ -156,8 +170,8 @@ public final class MemoryStore implements Store {
         MemoryStore next = new MemoryStore(written.keySet());
         durable.forEach(
                 (space, map) -> {
-                    next.map(space).forWriting().putAll(map.forReading());
-                    next.durableMap(space).forWriting().putAll(map.forReading());
+                    next.map(space).copy(map);
+                    next.durableMap(space).copy(map);
                 });
         unsynced.stream()
                 .limit(kept)

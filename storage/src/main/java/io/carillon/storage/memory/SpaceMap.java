@@ -1,13 +1,16 @@
 package io.carillon.storage.memory;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of one space. A cursor shares the map; a write while it is open goes to a copy. */
 final class SpaceMap {
     private TreeMap<byte[], byte[]> map = new TreeMap<>(Arrays::compareUnsigned);
     private int readers;
+    private long bytes;
 
     NavigableMap<byte[], byte[]> forReading() {
         return map;
@@ -25,6 +28,35 @@ final class SpaceMap {
         if (snapshot == map) {
             readers--;
         }
+    }
+
+    /** Of all keys and values. */
+    long bytes() {
+        return bytes;
+    }
+
+    void put(byte[] key, byte[] value) {
+        bytes += size(key, value) - size(key, forWriting().put(key, value));
+    }
+
+    void remove(byte[] key) {
+        bytes -= size(key, forWriting().remove(key));
+    }
+
+    void removeRange(byte[] from, byte[] to) {
+        Map<byte[], byte[]> range = forWriting().subMap(from, to);
+        range.forEach((key, value) -> bytes -= size(key, value));
+        range.clear();
+    }
+
+    /** Fills an empty map. */
+    void copy(SpaceMap other) {
+        forWriting().putAll(other.map);
+        bytes = other.bytes;
+    }
+
+    private static long size(byte[] key, byte @Nullable [] value) {
+        return value == null ? 0 : (long) key.length + value.length;
     }
 
     NavigableMap<byte[], byte[]> forWriting() {

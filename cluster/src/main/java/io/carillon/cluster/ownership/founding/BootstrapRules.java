@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record BootstrapRules(
         String cluster, int size, int shards, int replicas, Set<NodeId> founders) {
     public BootstrapRules {
-        founders = Set.copyOf(founders);
+        founders = NodeId.sorted(founders);
         if (size < 1 || shards < 1 || shards > 65_535) {
             throw new IllegalArgumentException(
                     "a cluster has 1 node or more and 1 to 65535 shards, not "

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record ScalingNotice(ScalingRequest asked, boolean drained, Set<NodeId> left) {
     public ScalingNotice {
-        left = Set.copyOf(left);
+        left = NodeId.sorted(left);
         if (left.size() > ScalingRequest.GONE_MAX) {
             throw new IllegalArgumentException(
                     left.size()

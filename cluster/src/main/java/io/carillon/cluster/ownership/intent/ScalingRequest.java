@@ -17,7 +17,7 @@ public record ScalingRequest(boolean leaves, Set<NodeId> gone) {
     public static final int GONE_MAX = 100;
 
     public ScalingRequest {
-        gone = Set.copyOf(gone);
+        gone = NodeId.sorted(gone);
         if (gone.size() > GONE_MAX) {
             throw new IllegalArgumentException(
                     gone.size() + " nodes can't be gone: a cluster has at most " + GONE_MAX);

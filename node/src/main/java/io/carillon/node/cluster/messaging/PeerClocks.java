@@ -8,6 +8,7 @@ import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.loop.Loop;
 import io.carillon.net.loop.Latencies;
 import io.carillon.peers.ReceiverClock;
+import io.netty.util.concurrent.Ticker;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,39 +30,40 @@ public final class PeerClocks {
     }
 
     /** Below feature level 3 nothing is measured, so no arrival time is sent. */
-    public void start(Loop loop, PeerMessageDispatcher dispatcher, BooleanSupplier enabled) {
+    public void start(
+            Loop loop, PeerMessageDispatcher dispatcher, Ticker ticker, BooleanSupplier enabled) {
         dispatcher.onQuestion(
                 PeerMessageType.CLOCK,
                 (_, request) ->
                         request.answer(
                                 ByteBuffer.allocate(Integer.BYTES)
-                                        .putInt(Latencies.moment())
+                                        .putInt(Latencies.moment(ticker))
                                         .array()));
         dispatcher.onDown(offsets::remove);
         dispatcher.onUp((peer, _) -> offsets.remove(peer));
-        poll(loop, enabled);
+        poll(loop, ticker, enabled);
     }
 
-    private void poll(Loop loop, BooleanSupplier enabled) {
-        loop.schedule(INTERVAL_MILLIS, () -> poll(loop, enabled));
+    private void poll(Loop loop, Ticker ticker, BooleanSupplier enabled) {
+        loop.schedule(INTERVAL_MILLIS, () -> poll(loop, ticker, enabled));
         if (enabled.getAsBoolean()) {
-            sender.others().forEach(this::measure);
+            sender.others().forEach(peer -> measure(peer, ticker));
         }
     }
 
-    private void measure(NodeId peer) {
+    private void measure(NodeId peer, Ticker ticker) {
         PeerLink link = sender.link(peer);
         if (link == null || !link.isUp()) {
             return;
         }
-        int sent = Latencies.moment();
+        int sent = Latencies.moment(ticker);
         var _ =
                 link.call(PeerMessageType.CLOCK, new byte[0], INTERVAL_MILLIS)
                         .thenAccept(
                                 response -> {
                                     int remote = ByteBuffer.wrap(response).getInt();
                                     offsets.computeIfAbsent(peer, _ -> new ClockOffset())
-                                            .measured(sent, remote, Latencies.moment());
+                                            .measured(sent, remote, Latencies.moment(ticker));
                                 });
     }
 

@@ -1,0 +1,266 @@
+package io.carillon.simulation.world;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metrics.Metric;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Each fault and operation of the kernel has its effect on the real broker. */
+class SimClusterTest {
+    private final World world = new World(1);
+    private final SimCluster cluster = new SimCluster(world);
+
+    @AfterEach
+    void noTaskFailed() {
+        cluster.nodes().forEach(node -> assertEquals(0, node.failures()));
+    }
+
+    @Test
+    void aClusterIsFinalizedAndScaled() {
+        cluster.initialFeatureLevel(FeatureLevel.INITIAL);
+        List<SimNode> nodes = cluster.nodes();
+        for (int i = 0; i < 5; i++) {
+            cluster.add(Map.of("cluster.enabled", "true", "cluster.shards", "4")).start();
+            if (i >= 2) {
+                await(() -> nodes.stream().allMatch(SimNode::isReady));
+            }
+        }
+        SimNode first = nodes.getFirst();
+        SimOperator operator = new SimOperator(first);
+        assertEquals(FeatureLevel.INITIAL, first.metrics().value(Metric.FEATURE_LEVEL));
+        finish(operator.finalizeUpgrade());
+        assertEquals(FeatureLevel.LATEST, first.metrics().value(Metric.FEATURE_LEVEL));
+
+        Probe client = new Probe(first, "c", null);
+        finish(operator.drain());
+        await(() -> client.closed);
+        finish(operator.resume());
+        await(first::isReady);
+        assertEquals(0, finish(operator.deleteSession("c")));
+
+        SimNode leaving = nodes.get(1);
+        finish(new SimOperator(leaving).decommission());
+        leaving.stop();
+        await(() -> !leaving.isUp());
+        assertEquals("stopped", leaving.obstacle());
+        leaving.start();
+        assertTrue(leaving.obstacle().contains("decommissioned"), leaving.obstacle());
+
+        nodes.get(2).crash();
+        world.pass(10_000);
+        finish(operator.removeNode(nodes.get(2)));
+        await(
+                () ->
+                        nodes.stream()
+                                .filter(SimNode::isUp)
+                                .allMatch(node -> node.raft().replicas().size() == 4));
+
+        world.pass(5_000);
+        first.crash();
+        first.disk().wipe();
+        first.start();
+        await(() -> first.isReady() && first.raft().replicas().size() == 4);
+    }
+
+    @Test
+    void storedUsersAreEnforced() {
+        SimNode node = standalone();
+        SimOperator operator = new SimOperator(node);
+        finish(operator.putUser("u", "secret", List.of("t"), List.of()));
+        Probe client = new Probe(node, "c", "u");
+        assertFalse(client.retain("t").isError());
+        assertEquals(ReasonCode.NOT_AUTHORIZED, client.retain("other"));
+        finish(operator.deleteUser("u"));
+        await(() -> client.closed);
+    }
+
+    @Test
+    void aDiskHangsAndFills() {
+        SimNode node = standalone();
+        Probe client = new Probe(node, "c", null);
+        long start = world.now();
+        node.disk().hang(3_000);
+        assertFalse(client.retain("a").isError());
+        assertTrue(world.now() - start >= 3_000);
+
+        node.disk().foreignBytes(node.disk().capacity() - (1 << 20));
+        await(() -> node.metrics().value(Metric.DISK_FULL) == 1);
+        assertTrue(client.retain("b").isError());
+
+        node.disk().foreignBytes(node.disk().capacity());
+        client.socket.reset();
+        await(() -> !node.isReady());
+        node.crash();
+        node.start();
+        assertTrue(node.obstacle().contains("disk is full"), node.obstacle());
+        node.disk().foreignBytes(0);
+        node.start();
+        assertEquals(1, node.metrics().value(Metric.RETAINED_MESSAGES));
+    }
+
+    @Test
+    void aCorruptNodeDoesNotStart() {
+        SimNode node = standalone();
+        node.stop();
+        await(() -> !node.isUp());
+        for (int i = 0; i < 20; i++) {
+            node.disk().corrupt();
+        }
+        node.start();
+        assertFalse(node.isUp());
+        assertTrue(node.obstacle().contains("corrupt"), node.obstacle());
+    }
+
+    @Test
+    void aReaderThatPausesFillsItsSocket() {
+        SimNode node = standalone();
+        Probe client = new Probe(node, "c", null);
+        client.request(Subscribe.of(1, "t", SubscriptionOptions.of(QoS.AT_MOST_ONCE)));
+        client.socket.pauseReading(true);
+        for (int i = 0; i < 40; i++) {
+            client.send(
+                    new Publish(
+                            Message.of(Topic.of("t"), new byte[50_000]),
+                            QoS.AT_MOST_ONCE,
+                            false,
+                            false,
+                            0));
+            world.pass(10);
+        }
+        long dropped = node.metrics().value(Metric.DROPPED_SLOW_READER);
+        assertTrue(dropped > 0);
+
+        client.socket.shape(20, 100_000);
+        client.socket.pauseReading(false);
+        long start = world.now();
+        await(() -> client.packets.size() == 40 - dropped);
+        assertTrue(world.now() - start > 9_000);
+    }
+
+    @Test
+    void keepAliveFollowsDriftButNoStep() {
+        SimNode node = standalone();
+        node.driftClock(500_000);
+        Probe client = new Probe(node, "c", null);
+        client.socket.blackhole();
+        node.stepClock(-3_600_000);
+        await(() -> !client.socket.isOpenAtServer());
+        assertEquals(30, world.now() / 1_000, "45 s on the node's clock");
+        world.pass(1_000);
+        assertFalse(client.closed);
+    }
+
+    private SimNode standalone() {
+        SimNode node = cluster.add(Map.of());
+        node.start();
+        await(node::isReady);
+        return node;
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertTrue(
+                world.passUntil(60_000, condition),
+                () -> cluster.nodes().stream().map(SimNode::obstacle).toList().toString());
+    }
+
+    private <T> T finish(CompletableFuture<T> call) {
+        await(call::isDone);
+        return call.join();
+    }
+
+    /** A connected client with a persistent session. */
+    private final class Probe implements SimSocket.Listener {
+        final SimSocket socket;
+        final Queue<Packet> packets = new ArrayDeque<>();
+        boolean closed;
+        private final ClientCodec codec = new ClientCodec(MqttVersion.V5, world.clock());
+
+        Probe(SimNode node, String id, @Nullable String user) {
+            socket = node.connect(this);
+            byte[] password = user == null ? null : "secret".getBytes(StandardCharsets.UTF_8);
+            ConnectProperties properties =
+                    new ConnectProperties(
+                            1_000,
+                            20,
+                            Integer.MAX_VALUE,
+                            0,
+                            false,
+                            true,
+                            null,
+                            null,
+                            UserProperties.NONE);
+            assertEquals(
+                    ReasonCode.SUCCESS,
+                    ((Connack)
+                                    request(
+                                            new Connect(
+                                                    MqttVersion.V5,
+                                                    id,
+                                                    false,
+                                                    30,
+                                                    null,
+                                                    user,
+                                                    password,
+                                                    properties)))
+                            .reason());
+        }
+
+        void send(Packet packet) {
+            socket.send(codec.encode(packet));
+        }
+
+        Packet request(Packet packet) {
+            send(packet);
+            await(() -> !packets.isEmpty());
+            return packets.remove();
+        }
+
+        ReasonCode retain(String topic) {
+            return ((Puback)
+                            request(
+                                    new Publish(
+                                            Message.of(Topic.of(topic), new byte[1]),
+                                            QoS.AT_LEAST_ONCE,
+                                            true,
+                                            false,
+                                            1)))
+                    .reason();
+        }
+
+        @Override
+        public void received(byte[] bytes) {
+            codec.decode(bytes, packets::add);
+        }
+
+        @Override
+        public void closed() {
+            closed = true;
+        }
+    }
+}

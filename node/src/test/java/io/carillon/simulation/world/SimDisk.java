@@ -1,0 +1,150 @@
+package io.carillon.simulation.world;
+
+import io.carillon.node.Core;
+import io.carillon.storage.Space;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
+import io.carillon.storage.memory.MemoryStore;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A node's disk, and its faults. It outlives the node's processes. */
+public final class SimDisk {
+    private final World world;
+    private final SimNode node;
+    private MemoryStore data = new MemoryStore(Core.spaces());
+    private SimVolume volume = new SimVolume(this);
+
+    /** The values that cannot be read; overwriting a row repairs it. */
+    private final Map<RowKey, byte[]> corrupt = new HashMap<>();
+
+    private long capacity = 64L << 30;
+    private long foreignBytes;
+    private long hangsUntil;
+    private long syncDelayMillis;
+    private int opened;
+
+    private record RowKey(Space space, ByteBuffer key) {}
+
+    SimDisk(World world, SimNode node) {
+        this.world = world;
+        this.node = node;
+    }
+
+    public void capacity(long bytes) {
+        capacity = bytes;
+    }
+
+    public long capacity() {
+        return capacity;
+    }
+
+    /** What other programs occupy. A write that does not fit fails the store until a restart. */
+    public void foreignBytes(long bytes) {
+        foreignBytes = bytes;
+    }
+
+    public long usedBytes() {
+        return data.bytes();
+    }
+
+    public long freeBytes() {
+        return Math.max(0, capacity - foreignBytes - usedBytes());
+    }
+
+    /** No sync of the log completes for that time, or until the node goes down. */
+    public void hang(long millis) {
+        hangsUntil = Math.max(hangsUntil, world.now() + millis);
+    }
+
+    /** Adds to each sync of the log; 0 restores the usual few milliseconds. */
+    public void syncDelay(long millis) {
+        syncDelayMillis = millis;
+    }
+
+    /** Makes up to eight adjacent rows unreadable, like a block with a bad checksum. */
+    public void corrupt() {
+        List<Space> used =
+                Core.spaces().stream().filter(each -> !data.keys(each).isEmpty()).toList();
+        if (used.isEmpty()) {
+            return;
+        }
+        Space space = used.get(world.upTo(used.size()));
+        List<byte[]> keys = data.keys(space);
+        keys.stream()
+                .skip(world.upTo(keys.size()))
+                .limit(1 + world.upTo(8))
+                .forEach(
+                        key ->
+                                corrupt.put(
+                                        new RowKey(space, ByteBuffer.wrap(key)),
+                                        data.get(space, key)));
+        world.log(node + " has corrupt rows in " + space.name());
+    }
+
+    /** Replaces the data directory with an empty one. */
+    public void wipe() {
+        if (node.isUp()) {
+            throw new IllegalStateException(node + " is running");
+        }
+        data = new MemoryStore(Core.spaces());
+        volume = new SimVolume(this);
+        corrupt.clear();
+        opened = 0;
+    }
+
+    /** The number of rows by space. */
+    public Map<String, Long> rows() {
+        Map<String, Long> rows = new TreeMap<>();
+        Core.spaces().forEach(space -> rows.put(space.name(), (long) data.keys(space).size()));
+        return rows;
+    }
+
+    /** The rows, without read errors. A new object after each exit of the node. */
+    public MemoryStore store() {
+        return data;
+    }
+
+    Store open() {
+        opened++;
+        return new SimStore(data, this);
+    }
+
+    boolean isNew() {
+        return opened == 1;
+    }
+
+    SimVolume volume() {
+        return volume;
+    }
+
+    boolean isCorrupt() {
+        return !corrupt.isEmpty();
+    }
+
+    void checkReadable(Space space, byte[] key, byte[] value) {
+        if (isCorrupt()
+                && Arrays.equals(value, corrupt.get(new RowKey(space, ByteBuffer.wrap(key))))) {
+            throw new StorageException(
+                    "the store can't read: its data is corrupt (block checksum mismatch)", null);
+        }
+    }
+
+    long nextSyncMillis() {
+        return syncDelayMillis + 1 + world.upTo(world.chance(5) ? 60 : 3);
+    }
+
+    long hangingMillis() {
+        return hangsUntil - world.now();
+    }
+
+    void processEnded(boolean powerLoss) {
+        int unsynced = data.unsyncedBatches();
+        data = data.crash(powerLoss ? world.upTo(unsynced + 1) : unsynced);
+        hangsUntil = 0;
+    }
+}

@@ -1,0 +1,130 @@
+package io.carillon.simulation.world;
+
+import io.carillon.node.ClientService;
+import io.netty.channel.ChannelHandler;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A client's TCP connection to a node. Sending never blocks; the broker's writes can. */
+public final class SimSocket {
+    /** Never called from within a method of the socket. */
+    public interface Listener {
+        void received(byte[] bytes);
+
+        /** Called at most once, also after {@link SimSocket#close} and {@link SimSocket#reset}. */
+        void closed();
+
+        /** The broker is writing these bytes to its socket. They may never arrive. */
+        default void written(byte[] bytes) {}
+
+        /** The broker is reading these bytes from its socket. */
+        default void read(byte[] bytes) {}
+    }
+
+    private final World world;
+    private final Listener listener;
+    private final ByteStream up;
+    private final ByteStream down;
+    private @Nullable SimChannel channel;
+    private boolean paused;
+    private boolean closing;
+    private boolean closed;
+
+    SimSocket(
+            World world,
+            SimNode node,
+            int number,
+            Listener listener,
+            Function<ClientService, ChannelHandler> handler) {
+        this.world = world;
+        this.listener = listener;
+        up = new ByteStream(world, () -> atServer(SimChannel::readable));
+        down = new ByteStream(world, this::receive);
+        if (!node.isAccepting()) {
+            world.in(1, down::finish);
+            return;
+        }
+        channel = new SimChannel(number, up, down, listener);
+        Runnable forget =
+                node.onExit(
+                        () -> {
+                            channel = null;
+                            down.finish();
+                        });
+        channel.pipeline().addLast(handler.apply(node.clients()));
+        var _ = node.core().ioLoops().group().register(channel);
+        channel.closeFuture().addListener(_ -> forget.run());
+    }
+
+    public void send(byte[] bytes) {
+        up.write(bytes);
+    }
+
+    /** Sends a FIN after the pending data, and discards whatever still arrives. */
+    public void close() {
+        closing = true;
+        up.finish();
+        pauseReading(false);
+    }
+
+    /** Loses the data in flight, and notifies both ends. */
+    public void reset() {
+        closing = true;
+        blackhole();
+        world.in(world.upTo(3), () -> atServer(SimChannel::reset));
+        world.in(world.upTo(3), this::notifyClosed);
+    }
+
+    /** From now on nothing arrives at either end, not even a FIN. */
+    public void blackhole() {
+        up.cut();
+        down.cut();
+    }
+
+    /**
+     * For later data in each direction; a rate of 0 is unlimited. Up to 2 ms of jitter are added.
+     */
+    public void shape(long latencyMillis, long bytesPerSecond) {
+        up.shape(latencyMillis, bytesPerSecond);
+        down.shape(latencyMillis, bytesPerSecond);
+    }
+
+    /** A client that does not read does not notice a FIN either. */
+    public void pauseReading(boolean pause) {
+        paused = pause;
+        world.in(0, this::receive);
+    }
+
+    public boolean isOpenAtServer() {
+        return channel != null && channel.isOpen();
+    }
+
+    private void receive() {
+        while (!paused && down.hasData()) {
+            byte[] bytes = down.read();
+            world.trace(Arrays.hashCode(bytes));
+            if (!closing) {
+                listener.received(bytes);
+            }
+        }
+        if (!paused && down.isFinished()) {
+            notifyClosed();
+        }
+        atServer(SimChannel::writable);
+    }
+
+    private void notifyClosed() {
+        if (!closed) {
+            closed = true;
+            listener.closed();
+        }
+    }
+
+    private void atServer(Consumer<SimChannel> event) {
+        if (isOpenAtServer() && !channel.eventLoop().isShutdown()) {
+            event.accept(channel);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.carillon.simulation.world;
+
+import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.Space;
+import io.carillon.storage.Store;
+import io.carillon.storage.memory.MemoryStore;
+import org.jspecify.annotations.Nullable;
+
+/** A store that fails as RocksDB does on a full or corrupt disk. */
+record SimStore(MemoryStore data, SimDisk disk) implements Store {
+    @Override
+    public void write(Batch batch) {
+        if (batch.sizeBytes() > disk.freeBytes()) {
+            data.failNextWrite(
+                    "the store can't write: the disk is full (No space left on device); free space and start again");
+        }
+        data.write(batch);
+    }
+
+    @Override
+    public byte @Nullable [] get(Space space, byte[] key) {
+        byte[] value = data.get(space, key);
+        if (value != null) {
+            disk.checkReadable(space, key, value);
+        }
+        return value;
+    }
+
+    @Override
+    public Cursor cursor(Space space, byte[] from, byte[] to) {
+        Cursor rows = data.cursor(space, from, to);
+        return disk.isCorrupt() ? new CheckedCursor(rows, space, disk) : rows;
+    }
+
+    @Override
+    public Batch newBatch() {
+        return data.newBatch();
+    }
+
+    @Override
+    public void sync() {
+        data.sync();
+    }
+
+    @Override
+    public @Nullable String failure() {
+        return data.failure();
+    }
+
+    @Override
+    public boolean isStalled() {
+        return data.isStalled();
+    }
+
+    @Override
+    public boolean isShortOfSpace() {
+        return disk.freeBytes() < disk.capacity() / 4;
+    }
+
+    @Override
+    public long diskBytes() {
+        return data.bytes();
+    }
+
+    @Override
+    public void close() {
+        // The disk closes it when the process ends.
+    }
+
+    private record CheckedCursor(Cursor rows, Space space, SimDisk disk) implements Cursor {
+        private boolean check(boolean found) {
+            if (found) {
+                disk.checkReadable(space, key(), value());
+            }
+            return found;
+        }
+
+        @Override
+        public boolean seek(byte[] key) {
+            return check(rows.seek(key));
+        }
+
+        @Override
+        public boolean seekBack(byte[] key) {
+            return check(rows.seekBack(key));
+        }
+
+        @Override
+        public boolean next() {
+            return check(rows.next());
+        }
+
+        @Override
+        public boolean previous() {
+            return check(rows.previous());
+        }
+
+        @Override
+        public byte[] key() {
+            return rows.key();
+        }
+
+        @Override
+        public byte[] value() {
+            return rows.value();
+        }
+
+        @Override
+        public void close() {
+            rows.close();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.carillon.simulation.world;
+
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.net.loop.LoopMemory;
+import io.carillon.shard.api.ShardSettings;
+
+/** Changes internal limits that configuration keys cannot make small enough for a short run. */
+public interface Tuning {
+    Tuning NONE = new Tuning() {};
+
+    /** Raft logs so short that entries are split and lagging replicas need snapshots. */
+    Tuning SHORT_RAFT_LOGS =
+            new Tuning() {
+                @Override
+                public RaftSettings raft(RaftSettings configured) {
+                    return new RaftSettings(
+                            configured.sync(),
+                            configured.timing(),
+                            new RaftSettings.Bounds(
+                                    configured.bounds().congestedBytes(),
+                                    configured.bounds().uncommittedBytesMax(),
+                                    4_000,
+                                    20_000),
+                            new RaftSettings.Retention(
+                                    300,
+                                    200_000,
+                                    20_000,
+                                    8_000,
+                                    configured.retention().fillBytesPerSecond()),
+                            configured.comparison());
+                }
+            };
+
+    default RaftSettings raft(RaftSettings configured) {
+        return configured;
+    }
+
+    default ShardSettings shards(ShardSettings configured) {
+        return configured;
+    }
+
+    default LoopMemory loopMemory(LoopMemory configured) {
+        return configured;
+    }
+}
