@@ -38,6 +38,9 @@ public final class ReplacedWills {
     }
 
     private void timedOut(SessionRow will) {
+        if (!waiting.containsKey(will.attachment())) {
+            return; // already published or dropped
+        }
         if (!shard.journal().isOpen()) {
             await(will); // or it is for the next leader
         } else {
