@@ -42,6 +42,9 @@ public enum Capability {
     UNKNOWN_SALT_POSITION(FeatureLevel.V3),
     WITHHELD_MESSAGES(FeatureLevel.V3),
     WORK_QUEUE_POLICIES(FeatureLevel.V3),
+
+    /** Messages between nodes carry the attempt of a publisher that resends. */
+    PUBLISH_ATTEMPTS(FeatureLevel.V4),
     ;
 
     private final int level;

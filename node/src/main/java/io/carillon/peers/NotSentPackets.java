@@ -53,7 +53,7 @@ public final class NotSentPackets {
             return List.of(batch);
         }
         List<Packet> rest = batch.packets().stream().filter(each -> item(each) == null).toList();
-        return List.of(new SessionCommand.Packets(rest), new NotSent(items));
+        return List.of(new SessionCommand.Packets(rest, batch.attempt()), new NotSent(items));
     }
 
     private static NotSent.@Nullable Item item(Packet packet) {

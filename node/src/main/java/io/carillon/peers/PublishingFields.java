@@ -11,6 +11,7 @@ import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishAttempt;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.stream.partition.PartitionId;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class PublishingFields {
     /** In place of the QoS: the QoS and the arrival time follow. From feature level 3 on. */
     private static final int TIMED = 3;
+
+    /** Beside that QoS: an attempt follows the attachment. From feature level 4 on. */
+    private static final int ATTEMPT = 4;
 
     private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
@@ -55,18 +59,21 @@ final class PublishingFields {
         PublishSequence sequence = publication.sequence();
         Principal principal = publication.principal();
         int arrival = clock.arrivalOf(publication.message());
+        PublishAttempt attempt = publication.attempt();
+        boolean timed = arrival != 0 || attempt != null;
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
                 .putByte(
-                        (arrival == 0 ? publication.qos().level() : TIMED)
+                        (timed ? TIMED : publication.qos().level())
                                 | (publication.retain() ? RETAIN : 0)
                                 | (sequence == null ? 0 : ORIGIN)
                                 | (principal == null ? 0 : PRINCIPAL)
                                 | bits(publication.source())
                                 | (samePublisher ? SAME_PUBLISHER : 0));
-        if (arrival != 0) {
-            out.putByte(publication.qos().level()).putNumber(Integer.toUnsignedLong(arrival));
+        if (timed) {
+            out.putByte(publication.qos().level() | (attempt == null ? 0 : ATTEMPT))
+                    .putNumber(Integer.toUnsignedLong(arrival));
         }
         if (!samePublisher) {
             out.putOptionalText(publication.publisherId());
@@ -81,6 +88,10 @@ final class PublishingFields {
         }
         if (!samePublisher && needsAttachment(sequence, publication.retain())) {
             out.putNumber(publication.attachment());
+        }
+        if (attempt != null) {
+            out.putNumber(attempt.attachment() ^ sentAttachment(publication))
+                    .putNumber(attempt.restarts());
         }
         List<Part> parts = publishing.parts();
         out.putNumber(parts.size());
@@ -101,7 +112,8 @@ final class PublishingFields {
         long receipt = in.getNumber() + (before == null ? 0 : before.receipt());
         int flags = in.getByte();
         boolean timed = (flags & 3) == TIMED;
-        QoS qos = QoS.of((timed ? in.getByte() : flags) & 3);
+        int extended = timed ? in.getByte() : flags & 3;
+        QoS qos = QoS.of(extended & 3);
         int arrival = timed ? (int) in.getNumber() : 0;
         Publication same =
                 before != null && (flags & SAME_PUBLISHER) != 0 ? before.publication() : null;
@@ -116,6 +128,10 @@ final class PublishingFields {
         if (needsAttachment(sequence, retain)) {
             attachment = same == null ? in.getNumber() : same.attachment();
         }
+        PublishAttempt attempt =
+                (extended & ATTEMPT) == 0
+                        ? null
+                        : new PublishAttempt(in.getNumber() ^ attachment, in.getNumber());
         Part[] parts = new Part[in.getCount()];
         long sender =
                 parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
@@ -125,14 +141,15 @@ final class PublishingFields {
         Message message = MessageFields.get(in, topic(before));
         Publication publication =
                 new Publication(
-                        timed ? message.arrived(arrival) : message,
+                        arrival != 0 ? message.arrived(arrival) : message,
                         qos,
                         retain,
                         publisherId,
                         attachment,
                         sequence,
                         principal,
-                        source(flags));
+                        source(flags),
+                        attempt);
         return new Publishing(receipt, sender, publication, List.of(parts));
     }
 

@@ -25,6 +25,7 @@ import io.carillon.record.DisconnectReason;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
 import io.carillon.session.NotSent;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
@@ -64,6 +65,9 @@ final class SessionFields {
     private static final int WINDOW = 80;
     private static final int RENEW = 81;
     private static final int SUBSCRIBE_IF_ABSENT = 82;
+
+    // From feature level 4 on.
+    private static final int TO_SESSION_IN_ATTEMPT = 95;
 
     private static final int RETAIN = 4;
 
@@ -113,6 +117,7 @@ final class SessionFields {
             case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
             case Command(_, SubscribeCommand subscribe) ->
                     subscribe.keepsExisting() ? SUBSCRIBE_IF_ABSENT : TO_SUBSCRIBE;
+            case Command(_, Packets batch) when batch.attempt() != null -> TO_SESSION_IN_ATTEMPT;
             case Command(_, Packets _), Command(_, NotSent _) -> TO_SESSION;
             case Command(_, Recheck _) -> RECHECK;
             case Command(_, SessionCommand.Window _) -> WINDOW;
@@ -154,6 +159,10 @@ final class SessionFields {
             case TO_SUBSCRIBE, SUBSCRIBE_IF_ABSENT ->
                     new Command(connection, getSubscribe(kind, in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
+            case TO_SESSION_IN_ATTEMPT -> {
+                PublishAttempt attempt = new PublishAttempt(in.getNumber(), in.getNumber());
+                yield new Command(connection, new Packets(PacketFields.get(in), attempt));
+            }
             case RECHECK -> new Command(connection, in.getFlag() ? Recheck.REWIND : Recheck.PAUSE);
             case WINDOW ->
                     new Command(connection, new SessionCommand.Window(getReceiveMaximum(in)));
@@ -238,7 +247,12 @@ final class SessionFields {
                             out.putFlag(dropWill).putNumber(expiry + 1),
                             reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
-            case Packets(var packets) -> PacketFields.put(out, packets, clock);
+            case Packets(var packets, var attempt) -> {
+                if (attempt != null) {
+                    out.putNumber(attempt.attachment()).putNumber(attempt.restarts());
+                }
+                PacketFields.put(out, packets, clock);
+            }
             case NotSent(var items) ->
                     PacketFields.put(
                             out,

@@ -50,6 +50,16 @@ public final class Inbound {
 
     private long unnumberedMillis;
 
+    /** The attempt of the client's connection; null unless it resends rejected messages. */
+    private @Nullable PublishAttempt announced;
+
+    /**
+     * What its messages are routed in: an earlier attempt, if they follow a message of that one.
+     */
+    private @Nullable PublishAttempt attempt;
+
+    private boolean aborted;
+
     Inbound(long session) {
         this.session = session;
     }
@@ -63,6 +73,7 @@ public final class Inbound {
         private boolean waiting;
         private boolean restored;
         private boolean retry;
+        private @Nullable PublishAttempt attempt;
         private long receivedMillis;
 
         /** Held until PUBREC, since a refusal needs its fingerprint. */
@@ -77,6 +88,10 @@ public final class Inbound {
         /** True if the message was refused before, so only some receivers lack it. */
         public boolean isRetry() {
             return retry;
+        }
+
+        public @Nullable PublishAttempt attempt() {
+            return attempt;
         }
 
         /** What the message is called when it is routed. */
@@ -161,6 +176,9 @@ public final class Inbound {
             Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
         if (known != null && known.waiting) {
+            if (attempt != null && known.attempt != null && attempt.isAfter(known.attempt)) {
+                attempt = known.attempt;
+            }
             return null; // its first routing will answer, in its turn
         }
         Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
@@ -173,6 +191,7 @@ public final class Inbound {
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
         exchange.message = packet.message();
+        exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;
         if (exchange.restored || exchange.retry) {
             lastAgain = Math.max(lastAgain, exchange.sequence.number());
@@ -197,7 +216,7 @@ public final class Inbound {
     public boolean reject(
             Publish packet, @Nullable PublishOutcome obstacle, long nowMillis, Effects effects) {
         Exchange last = unnumbered;
-        if (obstacle != null || last != null && last.waiting) {
+        if (obstacle != null || last != null && (last.waiting || announced != null)) {
             unnumberedMillis = nowMillis;
         } else if (last == null || Math.abs(nowMillis - unnumberedMillis) > REJECTING_MILLIS) {
             unnumbered = null;
@@ -208,13 +227,38 @@ public final class Inbound {
         exchange.outcome = obstacle == null && last != null ? last.outcome : obstacle;
         exchange.waiting = true;
         unnumbered = exchange;
+        if (attempt != null) {
+            attempt = PublishAttempt.OLDEST; // for open exchanges, which are still routed
+        }
         unanswered.add(exchange);
         answer(effects);
         return true;
     }
 
+    /** The packets that follow belong to that attempt. */
+    public void begin(@Nullable PublishAttempt next) {
+        if (next != null && !next.equals(announced)) {
+            announced = next;
+            attempt = next;
+            unnumbered = null;
+        }
+    }
+
+    /** A packet has failed, and the connection is being closed so that the client resends it. */
+    public void abort() {
+        aborted = true;
+    }
+
+    /** True from {@link #abort} until the next connection: a message would overtake that resend. */
+    public boolean isAborted() {
+        return aborted;
+    }
+
     /** A new connection retransmits what was rejected without a number. */
     void attached() {
+        announced = null;
+        attempt = null;
+        aborted = false;
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
         unnumbered = null;
     }

@@ -23,8 +23,18 @@ public sealed interface SessionCommand
     /** The client takes packets again. */
     Flow WRITABLE = new Flow(false);
 
-    /** UNSUBSCRIBE, acknowledgements and QoS 2 PUBLISHes of a durable session, in their order. */
-    record Packets(List<Packet> packets) implements SessionCommand {}
+    /**
+     * UNSUBSCRIBE, acknowledgements and QoS 2 PUBLISHes of a durable session, in their order.
+     *
+     * @param attempt of the PUBLISHes, if their publisher resends rejected ones
+     */
+    record Packets(List<Packet> packets, @Nullable PublishAttempt attempt)
+            implements SessionCommand {
+
+        public Packets(List<Packet> packets) {
+            this(packets, null);
+        }
+    }
 
     /** The client takes no more packets for now, or takes them again. */
     record Flow(boolean congested) implements SessionCommand {}

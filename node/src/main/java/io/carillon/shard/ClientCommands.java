@@ -200,9 +200,10 @@ final class ClientCommands {
         scheduler.resumeReplay(client);
     }
 
-    void packets(Client client, DurableSession session, List<Packet> packets) {
+    void packets(Client client, DurableSession session, SessionCommand.Packets batch) {
         ClientEffects effects = new ClientEffects(shard, client);
-        for (Packet packet : packets) {
+        session.inbound().begin(batch.attempt());
+        for (Packet packet : batch.packets()) {
             switch (packet) {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
                 case Publish _, Pubrel _ -> exactlyOnce.receive(client, session, packet, effects);

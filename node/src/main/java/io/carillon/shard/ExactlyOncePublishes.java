@@ -81,6 +81,7 @@ final class ExactlyOncePublishes {
                 }
             } catch (ShardStopped e) {
                 if (!shard.journal().isLost()) {
+                    next.session().inbound().abort();
                     next.channel()
                             .close(
                                     ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
@@ -93,7 +94,9 @@ final class ExactlyOncePublishes {
     private void handle(
             Client client, DurableSession session, Packet packet, ClientEffects effects) {
         if (packet instanceof Publish publish) {
-            publish(client, session, publish, effects);
+            if (!session.inbound().isAborted()) {
+                publish(client, session, publish, effects);
+            }
         } else {
             session.acknowledge(packet, effects);
         }
@@ -130,7 +133,9 @@ final class ExactlyOncePublishes {
                         exchange.sequence(),
                         shard.settings().needsPrincipal(topic, packet.retain())
                                 ? client.principal
-                                : null);
+                                : null,
+                        Publication.Source.PUBLISHER,
+                        exchange.attempt());
         // A leadership transfer may be abandoned, and the exchange must keep its number then.
         Receipt receipt =
                 shard.receipt(

@@ -9,6 +9,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
@@ -104,7 +105,11 @@ final class LeaderSinks {
                         subscriptions.stream()
                                 .<SubscribeCommand.Item>map(SubscribeCommand.Granted::new)
                                 .toList()));
-        commands.packets(client, session, List.of(new Unsubscribe(1, stale, UserProperties.NONE)));
+        commands.packets(
+                client,
+                session,
+                new SessionCommand.Packets(
+                        List.of(new Unsubscribe(1, stale, UserProperties.NONE))));
         shard.routeAnnouncer()
                 .await(shard.number(), () -> shard.later(() -> whenDurable(shard, now, done)));
     }

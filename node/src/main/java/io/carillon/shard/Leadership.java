@@ -349,7 +349,7 @@ final class Leadership {
                             clientId,
                             attachment,
                             (client, session) -> commands.subscribe(client, session, subscribe));
-            case SessionCommand.Packets(var packets) ->
+            case SessionCommand.Packets packets ->
                     withSession(
                             clientId,
                             attachment,
@@ -429,6 +429,9 @@ final class Leadership {
         } catch (RuntimeException e) {
             logUnexpected(e);
             if (!(e instanceof ShardStopped && isLost())) {
+                if (client.session != null) {
+                    client.session.inbound().abort();
+                }
                 channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
             }
         }

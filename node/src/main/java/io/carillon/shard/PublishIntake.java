@@ -21,6 +21,7 @@ import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.DeferredPublications;
+import io.carillon.shard.queue.OrderFences;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.Rejections;
 import io.carillon.shard.queue.SequenceCheck;
@@ -50,9 +51,15 @@ final class PublishIntake {
     private static final PublishOutcome REJECTED_BEFORE =
             Reason.OVERLOADED.because("there was no room for its first transmission");
 
+    private static final String FENCED = "an earlier message of its publisher was rejected";
+
+    /** The fence of messages that could not wait. Those that are waiting came before them. */
+    private static final String BACKLOG = "!backlog";
+
     private final ShardContext shard;
     private final DeduplicationTable deduplication;
     private final Rejections rejections;
+    private final OrderFences fences;
     private final QueueWriter queues;
     private final RetainedStore retained;
     private final DelayedMessages delayed;
@@ -73,6 +80,7 @@ final class PublishIntake {
         this.shard = shard;
         this.deduplication = deduplication;
         this.rejections = deduplication.rejections();
+        this.fences = deduplication.fences();
         this.queues = queues;
         this.retained = retained;
         this.delayed = delayed;
@@ -149,20 +157,32 @@ final class PublishIntake {
                 publication.sequence() != null
                         && publication.source() != Source.RETURNED
                         && deferred.isBlocked();
-        if (blocked && deferred.hasRoomFor(publication)) {
+        if (isBehindOverflow(publication)) {
+            store(arrival, true);
+        } else if (blocked && deferred.hasRoomFor(publication)) {
             deferred.add(publication, () -> store(arrival, false));
         } else {
             store(arrival, blocked);
         }
     }
 
+    private boolean isBehindOverflow(Publication publication) {
+        try {
+            return fences.blocks(publication, BACKLOG);
+        } catch (StorageException e) {
+            LOG.error("shard {} failed to read a fence", shard.number(), e);
+            return true;
+        }
+    }
+
     private void store(Arrival arrival, boolean blocked) {
         PublishSequence sequence = arrival.publication.sequence();
         try {
+            fences.prepare();
             if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
                 arrival.respond(NOT_LEADER);
             } else if (sequence == null) {
-                write(arrival, arrival.receipt);
+                write(arrival, arrival.publication.attempt() == null ? arrival.receipt : arrival);
             } else {
                 storeOnce(arrival, sequence, blocked);
             }
@@ -197,6 +217,7 @@ final class PublishIntake {
             boolean dropped = rejections.contains(sequence, Rejections.dropped(via));
             arrival.done(dropped ? RetainedStore.FULL : rejectedBefore(sequence, via));
         } else if (blocked) {
+            arrival.overflowed = true;
             queues.refuse(publication, arrival.targets, arrival);
         } else {
             write(arrival, arrival);
@@ -222,6 +243,16 @@ final class PublishIntake {
 
     private void write(Arrival arrival, @Nullable Receipt receipt) {
         Publication publication = arrival.publication;
+        if (fences.mayBlock(publication) && fences.blocks(publication, arrival.fence())) {
+            shard.metrics().refused.increment();
+            // Behind a full member, a QoS 2 message keeps its number at every feature level.
+            Reason reason =
+                    arrival.purpose instanceof Purpose.Member
+                            ? Reason.SINK_FULL
+                            : Reason.OVERLOADED;
+            queues.respond(receipt, reason.because(FENCED));
+            return;
+        }
         switch (arrival.purpose) {
             case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
             case Purpose.Retaining _ -> retained.retain(publication, receipt);
@@ -274,6 +305,7 @@ final class PublishIntake {
         final Targets targets;
         final @Nullable Receipt receipt;
         boolean isNew;
+        boolean overflowed;
         boolean rejected;
         private boolean answered;
 
@@ -286,6 +318,11 @@ final class PublishIntake {
             this.purpose = purpose;
             this.targets = targets;
             this.receipt = receipt;
+        }
+
+        /** Names the receiver when the shard as a whole rejects it. */
+        String fence() {
+            return purpose instanceof Purpose.Delaying ? "!delayed" : Rejections.unstored(via());
         }
 
         @Nullable String via() {
@@ -303,6 +340,9 @@ final class PublishIntake {
         public void done(PublishOutcome outcome) {
             PublishSequence sequence = publication.sequence();
             rejected = isUnstored(outcome);
+            if (rejected && outcome.needsRetry()) {
+                raiseFence();
+            }
             if (sequence == null || !rejected) {
                 respond(outcome);
             } else if (isNew && shard.journal().isOpen()) {
@@ -318,6 +358,14 @@ final class PublishIntake {
                     ? purpose instanceof Purpose.Member
                             || (reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL)
                     : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
+        }
+
+        private void raiseFence() {
+            try {
+                fences.raise(publication, overflowed ? BACKLOG : fence());
+            } catch (StorageException e) {
+                LOG.error("shard {} failed to record a fence", shard.number(), e);
+            }
         }
 
         private void record(PublishSequence sequence, PublishOutcome outcome) {

@@ -68,7 +68,7 @@ final class FakeSessions implements SessionOwner {
             case SessionCommand.Detach(boolean dropWill, long expiry, _) ->
                     detached.add(new Detached(clientId, attachment, dropWill, expiry));
             case SubscribeCommand subscribe -> subscribes.add(subscribe);
-            case SessionCommand.Packets(var batch) -> packets.addAll(batch);
+            case SessionCommand.Packets(var batch, _) -> packets.addAll(batch);
             case NotSent(var items) -> notSent.addAll(items);
             case SessionCommand.Recheck step -> rechecks.add(step);
             case SessionCommand.Window(int ceiling) -> windows.add(ceiling);

@@ -31,6 +31,7 @@ import io.carillon.record.DisconnectReason;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.SessionCommand;
@@ -135,6 +136,22 @@ final class PeerCodecTest {
                 new SessionMessage.Command(3, new SessionCommand.Detach(true, -1)),
                 new SessionMessage.Command(3, command),
                 new SessionMessage.Command(3, new SessionCommand.Packets(packets)),
+                new SessionMessage.Command(
+                        3, new SessionCommand.Packets(packets, new PublishAttempt(1L << 50, 2))),
+                new PeerMessage.Publishing(
+                        1,
+                        0,
+                        new Publication(
+                                MESSAGE,
+                                QoS.AT_LEAST_ONCE,
+                                false,
+                                "p",
+                                9,
+                                null,
+                                null,
+                                Publication.Source.PUBLISHER,
+                                new PublishAttempt(8, 2)),
+                        List.of()),
                 new SessionMessage.Command(3, new SessionCommand.Flow(true)),
                 new SessionMessage.Attached(1, 3, true, false),
                 new SessionMessage.Refused(1, ReasonCode.NOT_AUTHORIZED, "another user"),

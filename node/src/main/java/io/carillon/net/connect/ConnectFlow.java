@@ -13,6 +13,7 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.Disconnect;
@@ -274,7 +275,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         verdict.identity(),
                         attached.attachment(),
                         agreed.connect().properties().sessionExpirySeconds(),
-                        agreed.method());
+                        agreed.method(),
+                        BridgeGreeting.isIn(agreed.connect().properties().userProperties()));
         connection.decoder().accepted(client.version(), broker.limits().topicAliasMaximum());
         // Before any other packet [MQTT-3.2.0-1] [MQTT3-3.2.0-1], and once [MQTT-3.2.0-2].
         connection.write(

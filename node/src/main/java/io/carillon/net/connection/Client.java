@@ -13,6 +13,7 @@ public final class Client {
     private final long attachment;
     private final long sessionExpirySeconds;
     private final @Nullable String method;
+    private final boolean bridge;
     private volatile Identity identity;
 
     public Client(
@@ -21,13 +22,15 @@ public final class Client {
             Identity identity,
             long attachment,
             long sessionExpirySeconds,
-            @Nullable String method) {
+            @Nullable String method,
+            boolean bridge) {
         this.id = id;
         this.version = version;
         this.identity = identity;
         this.attachment = attachment;
         this.sessionExpirySeconds = sessionExpirySeconds;
         this.method = method;
+        this.bridge = bridge;
     }
 
     public String id() {
@@ -72,6 +75,11 @@ public final class Client {
         return userName == null && groups.isEmpty()
                 ? Principal.ANONYMOUS
                 : new Principal(userName, groups);
+    }
+
+    /** Whether its CONNECT identified it as the bridge of another Carillon. */
+    public boolean isBridge() {
+        return bridge;
     }
 
     public boolean isV5() {

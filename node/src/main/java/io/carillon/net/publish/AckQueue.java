@@ -25,8 +25,8 @@ final class AckQueue {
         /** An outcome has been missing for longer than it may. On the event loop. */
         void overdue();
 
-        /** Whether a rejection closes the connection, so that the client resends. Any thread. */
-        boolean closesOnRejection();
+        /** Whether the client resends rejected messages in order. Any thread. */
+        boolean resends();
     }
 
     private static final int INITIAL_CAPACITY = 4;
@@ -125,7 +125,7 @@ final class AckQueue {
 
     @AnyThread
     void notSent(PendingAck ack) {
-        if (unsent == null && sink.closesOnRejection()) {
+        if (unsent == null && sink.resends()) {
             unsent = ack;
         }
     }
@@ -134,6 +134,11 @@ final class AckQueue {
     boolean hasUnsentBesides(PendingAck ack) {
         PendingAck first = unsent;
         return first != null && !first.equals(ack);
+    }
+
+    /** The client has begun to resend on this connection. */
+    void resending() {
+        unsent = null;
     }
 
     /** An outcome has come. */

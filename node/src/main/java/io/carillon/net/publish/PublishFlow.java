@@ -9,6 +9,7 @@ import io.carillon.admission.Principals;
 import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
@@ -30,6 +31,7 @@ import io.carillon.record.Principal;
 import io.carillon.session.DropRecord;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.Publication;
@@ -64,6 +66,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final PublishEntry entry;
     private final @Nullable PublishThrottle throttle;
 
+    private final @Nullable Resends resends;
     private boolean refusalLogged;
     private boolean failureLogged;
 
@@ -92,6 +95,10 @@ public final class PublishFlow implements AckQueue.Sink {
                     case IN_PROCESS -> PublishEntry.BRIDGE;
                 };
 
+        this.resends =
+                !client.isV5() || client.isBridge() || entry == PublishEntry.BRIDGE
+                        ? new Resends(client.attachment())
+                        : null;
         this.sparse = new SparsePublisher(connection, broker);
         this.routes = new PublishRoutes(broker.access());
         this.acks =
@@ -113,6 +120,9 @@ public final class PublishFlow implements AckQueue.Sink {
         connection.publishReceived();
         if (throttle != null) {
             throttle.published(received.message().bytes());
+        }
+        if (resends != null && resends.received(received)) {
+            acks.resending();
         }
         Publish packet = connection.timed(received);
         PublishRoute route = routes.of(packet.message().topic());
@@ -165,7 +175,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 quota.take();
                 countFanOut(packet, route);
                 pace(packet);
-                durable.fromClient(packet);
+                durable.received(packet, attempt(packet));
             }
             case TransientLink transientLink -> {
                 if (transientLink.receive(packet.packetId())) {
@@ -188,7 +198,10 @@ public final class PublishFlow implements AckQueue.Sink {
     /** True if the outcome comes later. */
     private boolean route(Publish packet, PublishRoute route, Match match) {
         if (isBridge == null) {
-            isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
+            isBridge =
+                    client.isV5()
+                            && (client.isBridge()
+                                    || BridgeProperty.isIn(packet.message().properties()));
         }
 
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
@@ -223,6 +236,7 @@ public final class PublishFlow implements AckQueue.Sink {
         for (Packet packet : packets) {
             if (packet instanceof Pubrec pubrec) {
                 pacing.acknowledged(pubrec.packetId());
+                answered(pubrec.packetId(), pubrec.reason());
             }
         }
     }
@@ -239,7 +253,25 @@ public final class PublishFlow implements AckQueue.Sink {
                                 || broker.sessions().recordsPublishers()
                                 || admission.delays().appliesTo(packet.message().topic())
                         ? principal(packet)
-                        : null);
+                        : null,
+                Publication.Source.PUBLISHER,
+                attempt(packet));
+    }
+
+    /** A standalone node needs no feature level: it stores fences in a released format. */
+    private @Nullable PublishAttempt attempt(Publish packet) {
+        return resends != null
+                        && packet.qos().acknowledged()
+                        && (!broker.sessions().leadersChange()
+                                || broker.features().shards().allows(Capability.PUBLISH_ATTEMPTS))
+                ? resends.attempt()
+                : null;
+    }
+
+    private void answered(int packetId, ReasonCode reason) {
+        if (resends != null) {
+            resends.answered(packetId, reason);
+        }
     }
 
     private Match match(PublishRoute route) {
@@ -323,7 +355,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     connection.address(),
                     cause);
         }
-        if (closesOnRejection() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
+        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
             connection.close(
                     OutcomeCodes.mqtt5(outcome, true),
                     "message "
@@ -336,6 +368,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.isV5()
                         ? OutcomeCodes.mqtt5(outcome, Boolean.TRUE.equals(isBridge))
                         : ReasonCode.SUCCESS;
+        answered(packetId, reason);
         if (qos == QoS.AT_LEAST_ONCE) {
             // [MQTT-4.3.2-4] [MQTT3-4.3.2-2]
             send(new Puback(packetId, reason, cause, UserProperties.NONE));
@@ -361,8 +394,8 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     @Override
-    public boolean closesOnRejection() {
-        return !client.isV5();
+    public boolean resends() {
+        return resends != null;
     }
 
     private void send(Packet packet) {

@@ -23,6 +23,7 @@ import io.carillon.session.FailoverReplay;
 import io.carillon.session.GrowingWindow;
 import io.carillon.session.NotSent;
 import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
@@ -51,6 +52,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final @Nullable FailoverReplay replay;
 
     private final ShardFeatures features;
+    private @Nullable PublishAttempt attempt;
     private final int windowCeiling;
     private boolean windowAllowed;
 
@@ -104,6 +106,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     @Override
     public void forward(Packet packet) {
         batch.add(packet);
+    }
+
+    /** A QoS 2 message of the client. */
+    public void received(Publish packet, @Nullable PublishAttempt current) {
+        attempt = current;
+        fromClient(packet);
     }
 
     /** Packets of the session, in its order. */
@@ -322,7 +330,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         if (!batch.isEmpty()) {
             List<Packet> full = batch;
             batch = new ArrayList<>();
-            send(new SessionCommand.Packets(full));
+            send(new SessionCommand.Packets(full, attempt));
         }
     }
 

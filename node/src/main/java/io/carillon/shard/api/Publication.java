@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishAttempt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param principal the publisher's identity; may be null unless {@link
  *     ShardSettings#needsPrincipal}
  * @param source decides what a full receiver does with it
+ * @param attempt null unless its publisher resends rejected messages in order
  */
 public record Publication(
         Message message,
@@ -27,7 +29,8 @@ public record Publication(
         long attachment,
         @Nullable PublishSequence sequence,
         @Nullable Principal principal,
-        Source source) {
+        Source source,
+        @Nullable PublishAttempt attempt) {
     /** Who keeps the message if a receiver has no room. */
     public enum Source {
         /** Its publisher, which gets the rejection. */
@@ -49,6 +52,18 @@ public record Publication(
             @Nullable PublishSequence sequence,
             @Nullable Principal principal) {
         this(message, qos, retain, publisherId, attachment, sequence, principal, Source.PUBLISHER);
+    }
+
+    public Publication(
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable String publisherId,
+            long attachment,
+            @Nullable PublishSequence sequence,
+            @Nullable Principal principal,
+            Source source) {
+        this(message, qos, retain, publisherId, attachment, sequence, principal, source, null);
     }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
@@ -74,12 +89,12 @@ public record Publication(
     /** The same under another number. */
     public Publication with(@Nullable PublishSequence other) {
         return new Publication(
-                message, qos, retain, publisherId, attachment, other, principal, source);
+                message, qos, retain, publisherId, attachment, other, principal, source, attempt);
     }
 
     public Publication withMessage(Message other) {
         return new Publication(
-                other, qos, retain, publisherId, attachment, sequence, principal, source);
+                other, qos, retain, publisherId, attachment, sequence, principal, source, attempt);
     }
 
     /** As it goes back to its shared group. */

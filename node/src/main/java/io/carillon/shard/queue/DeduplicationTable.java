@@ -47,6 +47,7 @@ public final class DeduplicationTable {
 
     private final ShardContext shard;
     private final Rejections rejections;
+    private final OrderFences fences;
     private final byte[] first;
     private byte[] from;
     private int ticks;
@@ -65,6 +66,7 @@ public final class DeduplicationTable {
     public DeduplicationTable(ShardContext shard) {
         this.shard = shard;
         this.rejections = new Rejections(shard);
+        this.fences = new OrderFences(shard);
         this.first = Keys.shard(shard.number());
         this.from = first;
     }
@@ -180,6 +182,10 @@ public final class DeduplicationTable {
     public void forget() {
         sources.clear();
         rejections.invalidate();
+    }
+
+    public OrderFences fences() {
+        return fences;
     }
 
     public Rejections rejections() {

@@ -41,18 +41,20 @@ final class Placement {
     private final SendScheduler scheduler;
     private final PendingCommits commits;
     private final Rejections rejections;
+    private final OrderFences fences;
     private final EvictedSessions evicted;
 
     Placement(
             ShardContext shard,
             SendScheduler scheduler,
             PendingCommits commits,
-            Rejections rejections,
+            DeduplicationTable deduplication,
             EvictedSessions evicted) {
         this.shard = shard;
         this.scheduler = scheduler;
         this.commits = commits;
-        this.rejections = rejections;
+        this.rejections = deduplication.rejections();
+        this.fences = deduplication.fences();
         this.evicted = evicted;
     }
 
@@ -82,11 +84,16 @@ final class Placement {
         brake.rejecting =
                 (brake.rejecting && shard.loans().isCrowded(queue))
                         || lacksRoom(publication, queue);
-        if (brake.rejecting) {
+        boolean rejects = brake.rejecting || isFenced(publication, queue);
+        if (rejects) {
             shard.metrics().refused.increment();
             drop(queue.client(), publication, publication.qos(), DropRecord.Reason.NOT_STORED);
         }
-        return brake.rejecting;
+        return rejects;
+    }
+
+    private boolean isFenced(Publication publication, DurableSubscriber queue) {
+        return fences.mayBlock(publication) && fences.blocks(publication, Rejections.of(queue));
     }
 
     /** An empty queue takes a message of any size, or it would reject that one forever. */
@@ -253,15 +260,19 @@ final class Placement {
                             || !shard.settings().features().workQueues().isComplete();
             WhenFull policy =
                     queue.dispatcher == null ? WhenFull.REJECT : queue.dispatcher.whenFull();
-            boolean reserve =
-                    declared && policy != WhenFull.DROP && mayUseReserve(publication, queue);
-            if (isPlaced(queue, JobWriter.offer(shard, queue, publication, reserve))) {
+            boolean rejects = declared && policy != WhenFull.DROP;
+            boolean reserve = rejects && mayUseReserve(publication, queue);
+            Queued queued =
+                    rejects && isFenced(publication, queue)
+                            ? null
+                            : JobWriter.offer(shard, queue, publication, reserve);
+            if (isPlaced(queue, queued)) {
                 if (policy == WhenFull.SLOW && !reserve && queue.session().outbox().isCrowded()) {
                     slowDown(queue);
                 }
                 return;
             }
-            boolean rejects = declared && policy != WhenFull.DROP;
+
             // Without a receipt no publisher learns of the rejection, so the message is lost.
             if (rejects && receipt != null) {
                 shard.metrics().jobsRejected.increment();
@@ -280,8 +291,9 @@ final class Placement {
             boolean reserve =
                     mayUseReserve(publication, queue) && SinkWriter.holdsBack(shard, sink);
             queue.brake().rejecting &= crowded;
+            boolean fenced = isFenced(publication, queue) && SinkWriter.holdsBack(shard, sink);
             Queued queued =
-                    queue.brake().rejecting && !reserve
+                    fenced || (queue.brake().rejecting && !reserve)
                             ? null
                             : SinkWriter.offer(shard, queue.client(), publication, reserve);
             if (isPlaced(queue, queued)) {
@@ -290,7 +302,7 @@ final class Placement {
                     slowDown(queue);
                 }
             } else if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
-                queue.brake().rejecting = true;
+                queue.brake().rejecting |= !fenced;
                 sink.refused++;
                 shard.metrics().refused.increment();
                 rejectedBy(queue, Reason.SINK_FULL);
@@ -318,6 +330,7 @@ final class Placement {
 
         private void rejectedBy(DurableSubscriber queue, Reason reason) {
             include(reason.because(isFull(queue)));
+            fences.raise(publication, Rejections.of(queue));
             PublishSequence sequence = publication.sequence();
             if (sequence != null) {
                 rejections.set(sequence, Rejections.of(queue), true);

@@ -43,8 +43,7 @@ public final class QueueWriter {
         this.evicted = evicted;
         this.shard = shard;
         this.commits = new PendingCommits(shard, scheduler, deduplication);
-        this.placement =
-                new Placement(shard, scheduler, commits, deduplication.rejections(), evicted);
+        this.placement = new Placement(shard, scheduler, commits, deduplication, evicted);
         this.deduplication = deduplication;
         this.rejections = deduplication.rejections();
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
@@ -167,7 +166,18 @@ public final class QueueWriter {
             return;
         }
         if (!hasRoom()) {
-            refuse(publication, Targets.NONE, receipt);
+            for (Target target : lacking) {
+                deduplication
+                        .fences()
+                        .raise(publication, Rejections.of((DurableSubscriber) target.subscriber()));
+            }
+            // The next leader must have the fences before the publisher has the rejection.
+            refuse(
+                    publication,
+                    Targets.NONE,
+                    publication.attempt() == null
+                            ? receipt
+                            : outcome -> commits.tell(receipt, outcome));
             return;
         }
         shard.queues().begin(publication.message(), false, false);

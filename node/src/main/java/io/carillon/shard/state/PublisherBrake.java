@@ -10,7 +10,8 @@ public final class PublisherBrake {
     private static final long HOLD_MILLIS = 5_000;
 
     /**
-     * From a full queue until it is no longer crowded, so that no message overtakes a rejected one.
+     * From a full queue until it is no longer crowded, so that small messages don't starve large
+     * ones.
      */
     public boolean rejecting;
 

@@ -95,7 +95,7 @@ final class WorkQueue implements JobDispatcher {
         if (command instanceof SessionCommand.Detach detach) {
             // A node of release 5675f2ef sets this flag, and does not report which jobs failed.
             leave(worker, detach.dropWill() && !store.isGone() ? WORKER_LEFT : null);
-        } else if (command instanceof SessionCommand.Packets(var packets) && !store.isGone()) {
+        } else if (command instanceof SessionCommand.Packets(var packets, _) && !store.isGone()) {
             for (Packet packet : packets) {
                 JobReport report = JobReport.decode(packet);
                 if (report != null) {

@@ -41,7 +41,7 @@ final class AckQueueTest implements AckQueue.Sink {
     }
 
     @Override
-    public boolean closesOnRejection() {
+    public boolean resends() {
         return mqtt3;
     }
 

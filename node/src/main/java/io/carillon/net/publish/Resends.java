@@ -1,0 +1,45 @@
+package io.carillon.net.publish;
+
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishAttempt;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current attempt of a connection that resends rejected messages. An MQTT 3 client starts over
+ * by reconnecting. A bridge awaits all responses, and then resends on the same connection.
+ */
+final class Resends {
+
+    private PublishAttempt attempt;
+    private @Nullable BitSet rejectedIds;
+
+    Resends(long attachment) {
+        attempt = new PublishAttempt(attachment, 0);
+    }
+
+    PublishAttempt attempt() {
+        return attempt;
+    }
+
+    /** A bridge takes 0x97 as final. */
+    void answered(int packetId, ReasonCode reason) {
+        if (reason.isError() && reason != ReasonCode.QUOTA_EXCEEDED) {
+            if (rejectedIds == null) {
+                rejectedIds = new BitSet();
+            }
+            rejectedIds.set(packetId);
+        }
+    }
+
+    /** Returns true if the packet begins a new attempt. */
+    boolean received(Publish packet) {
+        if (rejectedIds == null || !packet.dup() || !rejectedIds.get(packet.packetId())) {
+            return false;
+        }
+        rejectedIds = null;
+        attempt = attempt.next();
+        return true;
+    }
+}

@@ -1,0 +1,25 @@
+package io.carillon.session;
+
+/**
+ * A run of messages that starts with their publisher's oldest unacknowledged one. Only publishers
+ * that resend rejected messages have attempts. A receiver that rejects one message rejects the rest
+ * of its attempt, so none overtakes the resend.
+ *
+ * @param attachment the publisher's connection
+ * @param restarts how often the publisher has started over on that connection
+ */
+public record PublishAttempt(long attachment, long restarts) {
+
+    /** Before all others, so every receiver that has rejected a message rejects it too. */
+    public static final PublishAttempt OLDEST = new PublishAttempt(0, 0);
+
+    public boolean isAfter(PublishAttempt other) {
+        return attachment == other.attachment
+                ? restarts > other.restarts
+                : attachment > other.attachment;
+    }
+
+    public PublishAttempt next() {
+        return new PublishAttempt(attachment, restarts + 1);
+    }
+}
