@@ -64,7 +64,18 @@ final class CellSettings {
                                                 ? small.with(
                                                         new QueueLimits.Overflow(
                                                                 false, false, true))
-                                                : small)));
+                                                : small),
+                                new QueueLimits.ClientClass(
+                                        Set.of(Fixture.BACKEND),
+                                        Set.of(),
+                                        new QueueLimits(
+                                                        CAPACITY,
+                                                        LARGE.bytesMax(),
+                                                        false,
+                                                        LARGE.inflightMax())
+                                                .with(
+                                                        new QueueLimits.Overflow(
+                                                                false, false, true)))));
         QueueLimits retained = cell.receiver() == Receiver.RETAINED_STORE ? small : LARGE;
         long memoryBytes =
                 cell.condition() == Condition.FULL_BY_MEMORY

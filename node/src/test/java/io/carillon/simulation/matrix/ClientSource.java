@@ -9,7 +9,7 @@ import java.util.List;
 final class ClientSource implements Source {
     private final Fixture fixture;
     private final Entry entry;
-    private final ScriptedClient client;
+    final ScriptedClient client;
 
     ClientSource(Fixture fixture) {
         this.fixture = fixture;

@@ -133,6 +133,7 @@ final class Contract {
         fixture.bystanders.forEach(each -> checkCopies(each.received));
         destination.received().forEach(this::checkCopies);
         destination.checkStored();
+        checkOrder();
         messages.forEach(this::checkAnswer);
         if (cell.hasProvenance()) {
             destination.received().forEach(each -> each.messages.forEach(this::checkProvenance));
@@ -144,6 +145,26 @@ final class Contract {
         checkCounters();
         assertEquals(0, fixture.nodes.failures(), "failed tasks and diverged replicas");
         assertEquals(0, netCount(NetCount.FAILURES), "failed connections");
+    }
+
+    /** Streams and retained messages are ordered only within a topic, and these topics differ. */
+    private void checkOrder() {
+        if (entry.admitted != PublishEntry.CLIENT && entry.admitted != PublishEntry.BRIDGE) {
+            return;
+        }
+        if (!cell.retains()) {
+            fixture.bystanders.forEach(each -> checkOrderAt(each.received));
+            if (cell.receiver() != Receiver.STREAM) {
+                destination.received().forEach(Contract::checkOrderAt);
+            }
+        }
+    }
+
+    private static void checkOrderAt(Received received) {
+        assertEquals(
+                received.order().stream().sorted().toList(),
+                received.order(),
+                "the order at " + received);
     }
 
     private void checkProvenance(Message message) {

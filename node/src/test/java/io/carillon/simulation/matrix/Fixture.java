@@ -27,6 +27,9 @@ final class Fixture {
     static final String PUBLISHER = "publisher";
     static final String RECEIVER = "receiver";
 
+    /** A user whose queues are small and protected in every cell. */
+    static final String BACKEND = "backend";
+
     /** Topics that only bystanders subscribe to. */
     static final String UNRELATED = "unrelated/";
 

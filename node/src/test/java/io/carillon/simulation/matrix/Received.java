@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +15,7 @@ final class Received {
     final List<Message> messages = new ArrayList<>();
 
     private final String name;
-    private final Map<Integer, Map<Object, ByteBuffer>> copies = new HashMap<>();
+    private final Map<Integer, Map<Object, ByteBuffer>> copies = new LinkedHashMap<>();
     private final List<String> otherTopics = new ArrayList<>();
 
     Received(String name) {
@@ -48,6 +49,11 @@ final class Received {
 
     int copiesOf(String otherTopic) {
         return Collections.frequency(otherTopics, otherTopic);
+    }
+
+    /** The numbers of the messages, in the order of their first copies. */
+    List<Integer> order() {
+        return List.copyOf(copies.keySet());
     }
 
     void clear() {

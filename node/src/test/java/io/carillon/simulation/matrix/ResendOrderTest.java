@@ -1,0 +1,136 @@
+package io.carillon.simulation.matrix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A receiver rejects messages 3 and 4, and has room again for 5 to 7. The publisher sends those
+ * before it learns of the rejection, because another queue delays an earlier acknowledgement.
+ */
+class ResendOrderTest {
+
+    private static final List<Integer> ALL = List.of(0, 1, 2, 3, 4, 5, 6, 7);
+
+    /** What happens between the rejection and the later messages. */
+    enum Event {
+        NONE,
+        RECONNECT,
+        LEADER_TRANSFER,
+        LEADER_CRASH
+    }
+
+    private Fixture fixture;
+    private ScriptedClient publisher;
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, MQTT311_QOS1, PROTECTED_SESSION, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS2, PROTECTED_SESSION, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS1, PROTECTED_MEMBER, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS2, PROTECTED_MEMBER, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS1, SLOW_SINK, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS2, SLOW_SINK, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS1, WORK_QUEUE, FULL_BY_COUNT, NONE",
+        "false, MQTT311_QOS2, WORK_QUEUE, FULL_BY_COUNT, NONE",
+        "false, MQTT31_QOS1, PROTECTED_BROADCAST, FULL_BY_BYTES, NONE",
+        "false, MQTT311_QOS1, PERSISTENT_SESSION, DISK_FULL, NONE",
+        "false, MQTT311_QOS2, PROTECTED_SESSION, FULL_BY_COUNT, RECONNECT",
+        "false, BRIDGE_QOS1, PROTECTED_SESSION, FULL_BY_COUNT, NONE",
+        "false, BRIDGE_QOS2, SLOW_SINK, FULL_BY_COUNT, NONE",
+        "true, MQTT311_QOS1, PROTECTED_SESSION, FULL_BY_COUNT, LEADER_CRASH",
+        "true, MQTT311_QOS2, SLOW_SINK, FULL_BY_COUNT, LEADER_TRANSFER",
+        "true, MQTT311_QOS2, WORK_QUEUE, FULL_BY_COUNT, RECONNECT",
+        "true, BRIDGE_QOS1, PROTECTED_MEMBER, FULL_BY_COUNT, LEADER_TRANSFER",
+    })
+    void noMessageOvertakesOneThatIsResent(
+            boolean clustered, Entry entry, Receiver receiver, Condition condition, Event event) {
+        run(new Cell(clustered, entry, receiver, condition), event, ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MQTT5_QOS1, PROTECTED_SESSION", "MQTT5_QOS2, SLOW_SINK"})
+    void aPublisherThatDoesNotResendLosesOnlyWhatHadNoRoom(Entry entry, Receiver receiver) {
+        run(
+                new Cell(false, entry, receiver, Condition.FULL_BY_COUNT),
+                Event.NONE,
+                List.of(0, 1, 2, 5, 6, 7));
+    }
+
+    private void run(Cell cell, Event event, List<Integer> expected) {
+        fixture = new Fixture(cell, 1);
+        ClientSource source = new ClientSource(fixture);
+        publisher = source.client;
+        Destination destination = cell.receiver().open(fixture);
+        source.prepare(destination);
+        ScriptedClient backend = delayAnAcknowledgement();
+
+        IntStream.range(0, 3).forEach(source::emit);
+        fixture.run(200);
+        allowGrowth(cell.condition() != Condition.DISK_FULL);
+        IntStream.range(3, 5).forEach(source::emit);
+        fixture.run(200);
+        allowGrowth(true);
+        cause(event);
+        destination.drain();
+        awaitMessages(destination, 3);
+        fixture.run(400);
+        IntStream.range(5, 8).forEach(source::emit);
+        fixture.run(300);
+        if (cell.isFull()) {
+            fixture.bystanders.forEach(
+                    each -> assertEquals(ALL, each.received.order(), "a bystander does not wait"));
+        }
+
+        backend.stalled = false;
+        fixture.awaitIdle(List.of(publisher));
+        awaitMessages(destination, expected.size());
+        destination.received().forEach(each -> assertEquals(expected, each.order()));
+        fixture.bystanders.forEach(each -> assertEquals(ALL, each.received.order()));
+        assertEquals(0, fixture.nodes.failures());
+    }
+
+    private ScriptedClient delayAnAcknowledgement() {
+        ScriptedClient backend =
+                fixture.client(fixture.id(Fixture.BACKEND, fixture.homeShard), fixture.home);
+        backend.stalled = true;
+        backend.subscribe("slow");
+        fixture.awaitIdle(List.of(backend));
+        for (int i = 0; i < CellSettings.CAPACITY; i++) {
+            publisher.publish(fixture.message("slow"), fixture.cell.entry().qos, false);
+        }
+        return backend;
+    }
+
+    private void cause(Event event) {
+        int leader = fixture.nodes.leaderOf(fixture.shard);
+        switch (event) {
+            case NONE -> {}
+            case RECONNECT -> {
+                publisher.goOffline();
+                publisher.goOnline();
+            }
+            case LEADER_TRANSFER -> {
+                fixture.nodes.transfer(fixture.shard, fixture.subscriberNode);
+                fixture.await(
+                        "the shard has moved",
+                        () -> fixture.nodes.leaderOf(fixture.shard) == fixture.subscriberNode);
+            }
+            case LEADER_CRASH -> fixture.crash(leader);
+        }
+        fixture.awaitReady();
+    }
+
+    private void allowGrowth(boolean allowed) {
+        fixture.running().forEach(node -> node.shards.diskSpace().allowGrowth(allowed));
+    }
+
+    private void awaitMessages(Destination destination, int count) {
+        fixture.await(
+                count + " messages have arrived",
+                () -> destination.received().stream().allMatch(each -> each.size() >= count));
+    }
+}
