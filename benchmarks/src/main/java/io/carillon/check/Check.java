@@ -74,6 +74,7 @@ final class Check {
     private @Nullable SinkService sink;
     private @Nullable AccessAdmin accessAdmin;
     private boolean smallQueues;
+    private boolean protectedQueue;
     private boolean hasStream;
 
     /** Where the nodes reach this process. */
@@ -150,6 +151,10 @@ final class Check {
         smallQueues = !options.noSmallQueues && recordsRejections;
         if (smallQueues) {
             settings.addAll(OverflowWorkload.SETTINGS);
+            protectedQueue = options.ordersResends();
+            if (protectedQueue) {
+                settings.addAll(OverflowWorkload.PROTECTED_SETTINGS);
+            }
         } else if (!options.noSmallQueues) {
             log("running without small queues: they need feature level 3");
         }
@@ -249,7 +254,9 @@ final class Check {
                 if (overflow != null) {
                     // A clock that is hours ahead would postpone delayed messages beyond the run.
                     overflow.start(
-                            !options.enabled.contains(Requirement.CLOCKS), GATHER_MILLIS_MAX);
+                            !options.enabled.contains(Requirement.CLOCKS),
+                            protectedQueue,
+                            GATHER_MILLIS_MAX);
                 }
                 CpuLoad.sample(clock, context::nanos, context::record);
                 load.startTraffic();

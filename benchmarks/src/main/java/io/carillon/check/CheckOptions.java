@@ -263,6 +263,12 @@ final class CheckOptions {
                 && allAccept("node.initialFeatureLevel=3");
     }
 
+    /** Resent messages keep their order from feature level 4 on. */
+    boolean ordersResends() {
+        return settings.stream().noneMatch(each -> each.matches("node\\.initialFeatureLevel=[123]"))
+                && allAccept("node.initialFeatureLevel=4");
+    }
+
     /** Whether the nodes' programs have streams, which also need feature level 3. */
     boolean supportsStreams() {
         return allAccept("streams.check.filter=check");

@@ -39,6 +39,7 @@ final class CheckIT {
                         "sink .* [1-9]\\d* rejected .*",
                         "session .* [1-9]\\d* rejected .*",
                         "a stream replays .* kept",
+                        "full queues: resent messages .* kept",
                         "full queues: what a queue rejected .* kept")) {
             assertTrue(report.lines().anyMatch(line -> line.matches(limitHit)), limitHit);
         }

@@ -6,7 +6,13 @@ import java.util.Locale;
 public enum SmallQueue {
     WORK_QUEUE,
     SINK,
-    SESSION;
+    SESSION,
+    /** A session that rejects instead of dropping. All its publishers resend. */
+    PROTECTED_SESSION;
+
+    public boolean isSession() {
+        return this == SESSION || this == PROTECTED_SESSION;
+    }
 
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -4,6 +4,7 @@ import io.carillon.check.history.Event;
 import io.carillon.check.history.SmallQueue;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ final class Offers {
     private final Map<Integer, Offer> byNumber = new LinkedHashMap<>();
     private final Map<SmallQueue, Long> replayed = new EnumMap<>(SmallQueue.class);
 
+    private final Map<String, Integer> newestConsumed = new HashMap<>();
+
     /** The events of one message, summed up. */
     static final class Offer {
         final Event.Offered first;
@@ -24,6 +27,10 @@ final class Offers {
         boolean rejected;
         boolean rejectedByQueue;
         int consumed;
+
+        /** Whether a later message of its publisher was consumed before its first copy. */
+        boolean overtaken;
+
         int atBystander;
         int atBystanderWithoutDup;
 
@@ -59,7 +66,7 @@ final class Offers {
         }
     }
 
-    private static void update(Offer offer, Event.OfSmallQueue step) {
+    private void update(Offer offer, Event.OfSmallQueue step) {
         offer.lastNanos = step.nanos();
         switch (step) {
             case Event.Offered _ -> offer.transmissions++;
@@ -68,7 +75,11 @@ final class Offers {
                 offer.rejected = true;
                 offer.rejectedByQueue = rejection.byQueue();
             }
-            case Event.Consumed _ -> offer.consumed++;
+            case Event.Consumed _ -> {
+                int newest = newestConsumed.merge(offer.first.client(), step.message(), Math::max);
+                offer.overtaken |= offer.consumed == 0 && newest > step.message();
+                offer.consumed++;
+            }
             case Event.BystanderReceived received -> {
                 offer.atBystander++;
                 offer.atBystanderWithoutDup += received.dup() ? 0 : 1;

@@ -12,6 +12,7 @@ final class SmallQueueRule implements Rule {
         ARRIVES("full queues: what is acknowledged arrives"),
         STAYS_REJECTED("full queues: what a queue rejected is not in it"),
         ONCE("full queues: retries cause no duplicates"),
+        ORDERED("full queues: resent messages keep their order"),
         ANSWERED("full queues: each publisher gets its response");
 
         private final String text;
@@ -49,6 +50,7 @@ final class SmallQueueRule implements Rule {
                 case ARRIVES -> checkArrival(offer);
                 case STAYS_REJECTED -> checkRejection(offer);
                 case ONCE -> checkDuplicates(offer);
+                case ORDERED -> checkOrder(offer);
                 case ANSWERED ->
                         check(offer.acknowledged || offer.rejected, offer, "got no response");
             }
@@ -69,6 +71,13 @@ final class SmallQueueRule implements Rule {
         }
     }
 
+    /** The other queues reorder by design, when dead letters are replayed, or drop messages. */
+    private void checkOrder(Offers.Offer offer) {
+        if (offer.first.queue() == SmallQueue.PROTECTED_SESSION && offer.consumed > 0) {
+            check(!offer.overtaken, offer, "was overtaken by a later one");
+        }
+    }
+
     private void checkDuplicates(Offers.Offer offer) {
         boolean exactlyOnce = offer.first.qos() == 2;
         check(
@@ -78,7 +87,7 @@ final class SmallQueueRule implements Rule {
                 offer,
                 "reached the bystander " + offer.atBystander + " times");
         // Work queues and HTTP sinks deliver at least once.
-        if (exactlyOnce && offer.first.queue() == SmallQueue.SESSION) {
+        if (exactlyOnce && offer.first.queue().isSession()) {
             check(offer.consumed <= 1, offer, "was consumed " + offer.consumed + " times");
         }
     }

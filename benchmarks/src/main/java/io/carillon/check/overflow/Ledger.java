@@ -77,7 +77,7 @@ final class Ledger {
         int message = number(payload);
         long now = context.nanos();
         if (active
-                && queue != SmallQueue.SESSION
+                && !queue.isSession()
                 && message % MESSAGES_PER_FAILURE == 0
                 && now - failingSince.computeIfAbsent(message, _ -> now) < FAILING_NANOS) {
             return false;

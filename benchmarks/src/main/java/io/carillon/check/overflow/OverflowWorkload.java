@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overfills a work queue, a sink and a session queue whose consumers keep stalling. Called by the
+ * Overfills a work queue, a sink and session queues whose consumers keep stalling. Called by the
  * run's thread; its clients belong to the load's event loop.
  */
 public final class OverflowWorkload implements AutoCloseable {
@@ -31,6 +31,14 @@ public final class OverflowWorkload implements AutoCloseable {
                     "delayed.enabled=true",
                     "classes." + QueueAdmin.NAME + ".users=" + QueueAdmin.NAME,
                     "classes." + QueueAdmin.NAME + ".queue.maxMessages=" + QueueAdmin.CAPACITY);
+
+    public static final List<String> PROTECTED_SETTINGS =
+            Stream.of(
+                            "users=" + QueueAdmin.PROTECTED,
+                            "whenFull=slow",
+                            "queue.maxMessages=" + QueueAdmin.CAPACITY)
+                    .map(each -> "classes." + QueueAdmin.PROTECTED + "." + each)
+                    .toList();
 
     private static final int TICK_MILLIS = 250;
     private static final int TICKS_PER_DELAYED = 4;
@@ -63,17 +71,30 @@ public final class OverflowWorkload implements AutoCloseable {
     }
 
     /** Creates the queues, connects the clients and starts publishing. */
-    public void start(boolean withDelayed, long millisMax) throws InterruptedException {
+    public void start(boolean withDelayed, boolean withProtected, long millisMax)
+            throws InterruptedException {
         InetSocketAddress target = sinkTarget.getAddress();
-        String secret = admin.create("http://" + target.getHostString() + ":" + target.getPort());
+        admin.create("http://" + target.getHostString() + ":" + target.getPort());
         addReceiver("bystander", QueueAdmin.NAME + "/#", null);
         addReceiver(
                 "stalling-worker",
                 "$share/" + QueueAdmin.NAME + "/" + QueueAdmin.topic(SmallQueue.WORK_QUEUE),
                 SmallQueue.WORK_QUEUE);
         addReceiver(QueueAdmin.NAME, QueueAdmin.topic(SmallQueue.SESSION), SmallQueue.SESSION);
-        receivers.getLast().logInAs(QueueAdmin.NAME, secret);
-        for (SmallQueue queue : SmallQueue.values()) {
+        receivers.getLast().logInAs(QueueAdmin.NAME, admin.createUser(QueueAdmin.NAME));
+        if (withProtected) {
+            addReceiver(
+                    QueueAdmin.PROTECTED,
+                    QueueAdmin.topic(SmallQueue.PROTECTED_SESSION),
+                    SmallQueue.PROTECTED_SESSION);
+            receivers
+                    .getLast()
+                    .logInAs(QueueAdmin.PROTECTED, admin.createUser(QueueAdmin.PROTECTED));
+            addProducer(SmallQueue.PROTECTED_SESSION, MqttVersion.V3_1_1, QoS.AT_LEAST_ONCE, false);
+            addProducer(SmallQueue.PROTECTED_SESSION, MqttVersion.V3_1_1, QoS.EXACTLY_ONCE, false);
+        }
+        for (SmallQueue queue :
+                List.of(SmallQueue.WORK_QUEUE, SmallQueue.SINK, SmallQueue.SESSION)) {
             addProducer(queue, MqttVersion.V5, QoS.AT_LEAST_ONCE, false);
             addProducer(queue, MqttVersion.V5, QoS.EXACTLY_ONCE, false);
             // A full session queue drops these by policy, and their publisher is not notified.

@@ -27,6 +27,9 @@ record QueueAdmin(LoadContext context, RetryingAdmin admin) {
     /** Of the work queue, the sink, the client class and its user. */
     static final String NAME = "undersized";
 
+    /** Of the class with protected queues, and its user. */
+    static final String PROTECTED = NAME + "-protected";
+
     static final int CAPACITY = 20;
 
     QueueAdmin(LoadContext context, AccessAdmin admin) {
@@ -38,8 +41,7 @@ record QueueAdmin(LoadContext context, RetryingAdmin admin) {
         return NAME + "/" + queue.label();
     }
 
-    /** Returns the secret of the user whose session queue is small. */
-    String create(String sinkUrl) throws InterruptedException {
+    void create(String sinkUrl) throws InterruptedException {
         PutConnectorRequest workQueue =
                 RetryingAdmin.definition(
                         NAME,
@@ -77,8 +79,12 @@ record QueueAdmin(LoadContext context, RetryingAdmin admin) {
                         timed(WorkQueueServiceGrpc.newBlockingStub(channel))
                                 .listWorkQueues(ListWorkQueuesRequest.getDefaultInstance()),
                 list -> list.getQueuesList().stream().noneMatch(each -> each.getNode().isEmpty()));
+    }
+
+    /** Returns its secret. */
+    String createUser(String name) throws InterruptedException {
         PutUserRequest user =
-                PutUserRequest.newBuilder().setName(NAME).setGenerateSecret(true).build();
+                PutUserRequest.newBuilder().setName(name).setGenerateSecret(true).build();
         return admin.retry(
                         channel -> timed(UserServiceGrpc.newBlockingStub(channel)).putUser(user),
                         _ -> true)

@@ -48,7 +48,7 @@ public final class TextReport {
             text.append(
                     String.format(
                             Locale.ROOT,
-                            "%-10s %,7d published %,6d delayed %,6d rejected %,6d retransmitted %,6d dead letters%n",
+                            "%-17s %,7d published %,6d delayed %,6d rejected %,6d retransmitted %,6d dead letters%n",
                             each.queue().label(),
                             each.published(),
                             each.delayed(),

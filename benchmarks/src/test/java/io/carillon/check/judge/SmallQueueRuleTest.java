@@ -95,6 +95,20 @@ class SmallQueueRuleTest {
     }
 
     @Test
+    void reportsAnOvertakenMessageButNotALateCopy() throws IOException {
+        add(0, SmallQueue.PROTECTED_SESSION, 1, "PBC");
+        add(1, SmallQueue.PROTECTED_SESSION, 1, "PB");
+        add(2, SmallQueue.PROTECTED_SESSION, 1, "PBC");
+        for (int message = 0; message < 3; message++) {
+            add(message, SmallQueue.PROTECTED_SESSION, 1, "PAC");
+        }
+
+        assertEquals(
+                List.of("message 1 to the protected-session at QoS 1 was overtaken by a later one"),
+                history.broken("full queues"));
+    }
+
+    @Test
     void countsHowOftenLimitsWereHit() throws IOException {
         add(0, SmallQueue.SINK, 1, "PR");
         add(1, SmallQueue.SINK, 2, "PPPR");
