@@ -160,7 +160,9 @@ groups:
         expr: |-
           sum by (job) (
             rate(carillon_connects_unavailable_total[3m])
-            unless on (job, node) (min_over_time(carillon_ready[3m]) == 0 or carillon_overload > 0))
+            unless on (job, node) (
+              (min_over_time(carillon_ready[3m]) == 0 unless on (job, node) carillon_identity_provider_up{provider="clients"} == 0)
+              or carillon_overload > 0))
           > sum by (job) (rate(carillon_connects_total{outcome="accepted"}[3m]))
           unless on (job) ALERTS{alertname=~"Carillon(ShardsWithoutQuorum|ShardWithoutLeader)", alertstate="firing"}
         for: 5m

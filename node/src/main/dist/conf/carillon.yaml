@@ -76,6 +76,8 @@ listeners:
       # If the load balancer terminates TLS, trust the client certificate's common name (CN) in its PROXY header
       #certificates: false
     #auth:
+      # The only login methods of this listener: certificate, jwt, password, webhook, introspection. Its allowAnonymous then defaults to false
+      #methods: certificate, password # example
       # Overrides auth.allowAnonymous for this listener
       #allowAnonymous: false # example
       # Overrides auth.passwords.file for this listener
@@ -125,6 +127,8 @@ auth:
     #keysCa: issuer-ca.pem # example
     # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
+    # Report ready even before the issuer's keys are loaded, while tokens are rejected
+    #readyWithoutKeys: false
     # Disconnect clients whose token was signed by a key that the issuer no longer publishes
     #disconnectOnKeyWithdrawal: false
     # File containing the secret for HS256, HS384 and HS512; a trailing newline is ignored
@@ -135,6 +139,14 @@ auth:
     #issuer: https://login.example.org # example
     # Accepted audiences (aud claim); a token must match at least one
     #audience: mqtt # example
+    # Claims that a token must have, as CLAIM or CLAIM=VALUE; a value may start or end with *, and a repeated claim lists alternatives
+    #requiredClaims: hd=example.org # example
+    # Scopes that an access token must all have (scope or scp claim)
+    #requiredScopes: carillon # example
+    # Accepted token types; an access token must state one in typ, token_use or token_type
+    #tokenTypes: at+jwt # example
+    # Top-level claims to treat as absent, so that their restrictions are not enforced
+    #ignoredClaims: cnf # example
     # Tolerated clock skew between the issuer and this node
     #clockSkew: 30s
     # Claim that contains the user name
@@ -143,6 +155,8 @@ auth:
     #clientIdClaim: client_id # example
     # Claim that contains the user's groups; use dots for nested claims
     #groupsClaim: realm_access.roles # example
+    # Separator of several names in one string: space, comma or none; by default, only scopes are split
+    #groupsSeparator: space # example
     # Claim that lists the topics a client may publish to; a token without it cannot publish
     #publishClaim: mqtt.publish # example
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
@@ -158,6 +172,8 @@ auth:
       #maxCalls: 64
       # How long a response is cached, and so how long a revoked token can still log in; off disables the cache
       #cache: 1m
+      # While the provider is down, how old a cached response for a client's unexpired token may be; off uses only cache
+      #outageCache: 1d
       # Maximum number of cached tokens
       #maxCacheEntries: 10000
   http:
@@ -177,6 +193,12 @@ auth:
     #maxCacheEntries: 10000
     # If the webhook is unavailable: deny, or next (treat the client as unrecognized)
     #noAnswer: deny
+    # When publish or subscribe in a response leaves topics unrestricted: absent, absent-or-null or never
+    #allTopicsIf: absent
+    # Separator of several names in one string: space, comma or none; by default, only scopes are split
+    #groupsSeparator: space # example
+    # Response fields to treat as absent, so that their restrictions are not enforced
+    #ignoredFields: acl # example
 
 # Authorization: the access control list (ACL).
 acl:
@@ -711,6 +733,8 @@ admin:
     #scopes: openid, profile, email
     # How long a console session lasts after single sign-on
     #sessionLifetime: 8h
+    # How often a console session in use is rechecked with the provider; off trusts it for sessionLifetime
+    #recheckInterval: 30s
     # Audiences (aud claim) of the provider's bearer tokens; enables them for the API and carillonctl
     #audience: carillon-admin # example
     # Also accept opaque bearer tokens, by introspection with the console's client ID and secret
@@ -721,6 +745,16 @@ admin:
     #rolesClaim: groups
     # Roles by claim value; the highest match applies, and no match means no access
     #roles: mqtt-admins=admin, support=read # example
+    # Separator of several names in one string: space, comma or none; by default, only scopes are split
+    #rolesSeparator: space # example
+    # Claims that a token must have, as CLAIM or CLAIM=VALUE; a value may start or end with *, and a repeated claim lists alternatives
+    #requiredClaims: hd=example.org # example
+    # Scopes that an access token must all have (scope or scp claim)
+    #requiredScopes: carillon # example
+    # Accepted token types; an access token must state one in typ, token_use or token_type
+    #tokenTypes: at+jwt # example
+    # Top-level claims to treat as absent, so that their restrictions are not enforced
+    #ignoredClaims: cnf # example
 
 # Metrics for Prometheus and health checks.
 http:

@@ -1,59 +1,111 @@
 package io.carillon.auth;
 
+import io.carillon.config.auth.NameSeparator;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trusted party's statements about a client: a JSON object, such as the claims of a token. What
- * is there and has the wrong form is an error, and never as if it were absent.
+ * The reader of tokens, introspection responses, webhook responses and UserInfo. A value that is
+ * wrongly typed, incomplete or unverified is an error, and is never read as absent. Null is an
+ * empty list, or no value. {@code ClaimsTest} has the table.
+ *
+ * <p>A name is a path: a dot leads into an object, or is part of a member's name.
  */
-public record Claims(Map<String, ?> values) {
+public final class Claims {
     /** The year 9999: a bound that keeps sums with it from overflowing. */
     private static final double SECONDS_MAX = 253_402_300_800.0;
 
-    /**
-     * The text under a name; null if there is none.
-     *
-     * @throws AuthException if it is not text, or blank
-     */
+    private static final Pattern SCOPES = Pattern.compile("(.*[./:])?(scopes?|scp)");
+    private static final Pattern CONTACT = Pattern.compile("(.*[./:])?(email|phone_number)");
+
+    private final Map<String, ?> values;
+    private final @Nullable String ignoreKey;
+
+    public Claims(Map<String, ?> values) {
+        this(values, null);
+    }
+
+    private Claims(Map<String, ?> values, @Nullable String ignoreKey) {
+        this.values = values;
+        this.ignoreKey = ignoreKey;
+    }
+
+    /** Drops the claims that a configuration key lists. Errors then name that key. */
+    public Claims ignoring(List<String> names, String key) {
+        Map<String, ?> rest = names.isEmpty() ? values : new HashMap<>(values);
+        names.forEach(rest::remove);
+        return new Claims(rest, key);
+    }
+
+    /** The names of the top-level claims, including null ones. */
+    public Set<String> members() {
+        return values.keySet();
+    }
+
+    /** The JSON value; null if it is absent or null. */
+    public @Nullable Object value(String name) throws AuthException {
+        Object value = find(values, name, name);
+        requireComplete(name, value);
+        if (value != null && CONTACT.matcher(name).matches()) {
+            requireVerified(name);
+        }
+        return value;
+    }
+
+    /** A string that is not blank, or null. */
     public @Nullable String text(String name) throws AuthException {
-        Object value = find(name);
-        if (value == null) {
-            return null;
-        }
-        if (value instanceof String text && !text.isBlank()) {
-            return text;
-        }
-        throw new AuthException(name + " is not text");
+        return switch (value(name)) {
+            case null -> null;
+            case String text when !text.isBlank() -> text;
+            default -> throw new AuthException(name + " is not text");
+        };
     }
 
-    /**
-     * The words under a name: a list, or one text with spaces between them, as OAuth writes scopes.
-     *
-     * @throws AuthException if it is neither
-     */
-    public Set<String> words(String name) throws AuthException {
-        Object value = find(name);
-        return value instanceof String text
-                ? Set.copyOf(text.isBlank() ? List.of() : List.of(text.strip().split("\\s+")))
-                : Set.copyOf(list(name, value));
+    /** Like {@link #text}, but empty instead of an error. */
+    public Optional<String> textIfAny(String name) {
+        try {
+            return Optional.ofNullable(text(name));
+        } catch (AuthException _) {
+            return Optional.empty();
+        }
     }
 
-    /**
-     * The topic filters under a name: a list, or a single one. None if there is nothing: who is to
-     * say which topics, and doesn't, allows none.
-     *
-     * @throws AuthException if it is neither, or one is not a topic filter
-     */
+    /** A string that may be unverified. Use it to deny access, never to grant any. */
+    public Optional<String> unverifiedText(String name) {
+        return peek(name) instanceof String text && !text.isBlank()
+                ? Optional.of(text)
+                : Optional.empty();
+    }
+
+    /** A list of names, or one string. Only scopes are separated by spaces (RFC 6749, 3.3). */
+    public Set<String> names(String name) throws AuthException {
+        return names(name, Optional.empty());
+    }
+
+    /** The separator applies to a string, never to the elements of a list. */
+    public Set<String> names(String name, Optional<NameSeparator> separator) throws AuthException {
+        Object value = value(name);
+        if (!(value instanceof String text)) {
+            return Set.copyOf(list(name, value));
+        }
+        NameSeparator standard =
+                SCOPES.matcher(name).matches() ? NameSeparator.SPACE : NameSeparator.NONE;
+        return Set.copyOf(separator.orElse(standard).split(text));
+    }
+
+    /** A list of topic filters, or a single one. */
     public List<TopicFilter> filters(String name) throws AuthException {
-        Object value = find(name);
+        Object value = value(name);
         List<TopicFilter> filters = new ArrayList<>();
         for (String text : value instanceof String one ? List.of(one) : list(name, value)) {
             try {
@@ -66,31 +118,64 @@ public record Claims(Map<String, ?> values) {
         return filters;
     }
 
-    /**
-     * The moment under a name, in seconds since the epoch; null if there is none.
-     *
-     * @throws AuthException if it is no number
-     */
+    /** Seconds since the epoch, or null. */
     public @Nullable Instant instant(String name) throws AuthException {
-        Object value = find(name);
-        if (value == null) {
-            return null;
-        }
-        if (value instanceof Number seconds && Math.abs(seconds.doubleValue()) < SECONDS_MAX) {
-            return Instant.ofEpochSecond(seconds.longValue());
-        }
-        throw new AuthException(name + " is not a number of seconds since 1970");
+        return switch (value(name)) {
+            case null -> null;
+            case Number seconds when Math.abs(seconds.doubleValue()) < SECONDS_MAX ->
+                    Instant.ofEpochSecond(seconds.longValue());
+            default -> throw new AuthException(name + " is not a number of seconds since 1970");
+        };
     }
 
-    /** Like {@link #text}, but empty for any other value. */
-    public Optional<String> textIfAny(String name) {
-        return find(name) instanceof String text && !text.isBlank()
-                ? Optional.of(text)
-                : Optional.empty();
-    }
-
+    /** True if it is present and not null, even if it is invalid. */
     public boolean has(String name) {
-        return find(name) != null;
+        return peek(name) != null;
+    }
+
+    /** A rejection that the operator can waive by ignoring the claim. */
+    public AuthException rejection(String claim, String problem) {
+        return new AuthException(
+                ignoreKey == null || !values.containsKey(claim)
+                        ? problem
+                        : "%s (to accept this, add %s to %s)".formatted(problem, claim, ignoreKey));
+    }
+
+    /**
+     * Entra ID replaces a long list of groups by a reference. Source: OpenID Connect Core, 5.6.2.
+     */
+    private void requireComplete(String name, @Nullable Object value) throws AuthException {
+        Object elsewhere = values.get("_claim_names");
+        if (elsewhere != null
+                && (elsewhere instanceof Map<?, ?> names
+                        ? names.keySet().stream()
+                                .anyMatch(each -> (name + ".").startsWith(each + "."))
+                        : value == null)) {
+            throw rejection(
+                    "_claim_names",
+                    name + " is incomplete: the provider refers to another source for it");
+        }
+        if (name.equals("groups")
+                && has("hasgroups")
+                && !Objects.equals(values.get("hasgroups"), false)) {
+            throw rejection("hasgroups", "groups is incomplete: the provider left them out");
+        }
+    }
+
+    /**
+     * Entra ID sends no flag or its own, and Cognito a string. Source: OpenID Connect Core, 5.1.
+     */
+    private void requireVerified(String name) throws AuthException {
+        for (String flag :
+                name.equals("email")
+                        ? List.of("email_verified", "xms_edov")
+                        : List.of(name + "_verified")) {
+            Object verified = peek(flag);
+            if ((verified != null || values.containsKey(flag))
+                    && !"true".equalsIgnoreCase(String.valueOf(verified))) {
+                throw rejection(flag, name + " is not verified by the provider");
+            }
+        }
     }
 
     private static List<String> list(String name, @Nullable Object value) throws AuthException {
@@ -110,19 +195,32 @@ public record Claims(Map<String, ?> values) {
         return texts;
     }
 
-    /** By the whole name first: names may be URLs, which have dots that lead nowhere. */
-    private @Nullable Object find(String name) {
-        Object whole = values.get(name);
-        if (whole != null) {
-            return whole;
+    private @Nullable Object peek(String name) {
+        try {
+            return find(values, name, name);
+        } catch (AuthException _) {
+            return null;
         }
-        Object at = values;
-        for (String part : name.split("\\.", -1)) {
-            if (!(at instanceof Map<?, ?> object)) {
-                return null;
+    }
+
+    /** Tries the whole path as a member's name first, then each part before a dot. */
+    private static @Nullable Object find(Map<?, ?> object, String path, String name)
+            throws AuthException {
+        Object found = object.get(path);
+        boolean blocked = false;
+        for (int dot = path.indexOf('.');
+                found == null && dot >= 0;
+                dot = path.indexOf('.', dot + 1)) {
+            switch (object.get(path.substring(0, dot))) {
+                case null -> {}
+                case Map<?, ?> inner -> found = find(inner, path.substring(dot + 1), name);
+                case List<?> list when list.isEmpty() -> {} // PHP's empty object
+                default -> blocked = true;
             }
-            at = object.get(part);
         }
-        return at;
+        if (found == null && blocked) {
+            throw new AuthException(name + " is inside a value that is not an object");
+        }
+        return found;
     }
 }

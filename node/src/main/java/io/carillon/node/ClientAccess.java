@@ -24,8 +24,6 @@ import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.acl.ListenerAcls;
 import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
-import io.carillon.auth.jwt.TokenCheck;
-import io.carillon.auth.jwt.TokenMethod;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
@@ -34,6 +32,7 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
@@ -44,6 +43,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
 import io.carillon.watch.Reloadable;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,6 +84,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
             ScheduledExecutorService timer,
             BanCheck bans,
             MetadataStore metadata,
+            Optional<Path> dataDir,
             ShutdownStack parts)
             throws StartException, AuthException {
         this.parts = parts;
@@ -107,7 +108,14 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         environment.background(),
                         environment.heapBytes(),
                         environment.allowsWeakCaches());
-        providers = new IdentityProviders(config, failures, stored::requestReview, parts);
+        providers =
+                new IdentityProviders(
+                        config,
+                        failures,
+                        dataDir,
+                        this::isRestrictedGroup,
+                        stored::requestReview,
+                        parts);
         passwords =
                 new PasswordLogins(
                         config,
@@ -122,7 +130,11 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         ? Optional.of(
                                 parts.add(
                                         "webhook",
-                                        new WebhookCheck(auth.webhook().get(), clock, failures)))
+                                        new WebhookCheck(
+                                                auth.webhook().get(),
+                                                clock,
+                                                failures,
+                                                this::isRestrictedGroup)))
                         : Optional.empty();
         Map<String, ListenerLogins.Methods> byListener = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
@@ -208,12 +220,10 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     /** The cheapest check comes first; introspection last, so that it sees no known password. */
     private List<CredentialCheck> checks(ListenerAccess listener, boolean withPasswords) {
         List<CredentialCheck> checks = new ArrayList<>();
-        Optional<TokenCheck> tokens = providers.clients();
-        if (tokens.isPresent()) {
-            checks.add(tokens.get());
-        }
-        Optional<CredentialCheck> opaque =
-                tokens.isPresent() ? tokens.get().opaque() : Optional.empty();
+        providers.jwt(listener).ifPresent(checks::add);
+        Optional<CredentialCheck> opaque = providers.introspection(listener);
+        Optional<CredentialCheck> service =
+                webhook.filter(_ -> listener.offers(LoginMethod.WEBHOOK));
         if (withPasswords && listener.checksPasswords()) {
             boolean trustsUnknownNames =
                     listener.trustUserName()
@@ -221,9 +231,9 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
             checks.add(
                     passwords.check(
                             listener,
-                            opaque.isPresent() || webhook.isPresent() || trustsUnknownNames));
+                            opaque.isPresent() || service.isPresent() || trustsUnknownNames));
         }
-        webhook.ifPresent(checks::add);
+        service.ifPresent(checks::add);
         opaque.ifPresent(checks::add);
         return checks;
     }
@@ -236,9 +246,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         checks.addAll(checks(listener, true));
         Authenticator anonymous = new AnonymousAuthenticator(auth.allowAnonymous());
         List<EnhancedAuthenticator> enhanced = new ArrayList<>(passwords.scram(listener));
-        if (providers.clients().isPresent()) {
-            enhanced.add(new TokenMethod(providers.clients().get()));
-        }
+        providers.enhanced(listener).ifPresent(enhanced::add);
         return new ListenerLogins.Methods(
                 new AuthenticatorChain(
                         checks,
@@ -247,6 +255,10 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         .<EnhancedAuthenticator>map(
                                 method -> new CertifiedMethod(method, certificates))
                         .toList());
+    }
+
+    private boolean isRestrictedGroup(String group) {
+        return stored.policy().isGroupDisabled(group) || rules.restricts(group);
     }
 
     private ListenerAcls openRules() throws StartException {
@@ -269,11 +281,12 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
             Environment environment,
             ScheduledExecutorService timer,
             BanCheck bans,
-            MetadataStore metadata)
+            MetadataStore metadata,
+            Optional<Path> dataDir)
             throws StartException {
         ShutdownStack parts = new ShutdownStack();
         try {
-            return new ClientAccess(config, environment, timer, bans, metadata, parts);
+            return new ClientAccess(config, environment, timer, bans, metadata, dataDir, parts);
         } catch (AuthException e) {
             parts.close();
             throw new StartException(String.valueOf(e.getMessage()));

@@ -153,10 +153,14 @@ public record Core(
                         "event loops",
                         environment.startEventLoops(eventLoops, config.get(NodeKeys.IO)));
         LOG.info("{} event loops using {}", eventLoops, ioLoops.transport());
+        Optional<Path> dataDir =
+                store instanceof RocksStore ? Optional.of(config.dataDir()) : Optional.empty();
         ClientAccess access =
                 parts.add(
                         "client access",
-                        ClientAccess.open(config, environment, ioLoops.group(), bans, metadata));
+                        ClientAccess.open(
+                                config, environment, ioLoops.group(), bans, metadata, dataDir));
+        access.providers().delayUntilKeysLoad(readiness);
         EventLoopDeliveries deliveryLoops =
                 EventLoopDeliveries.of(
                         ioLoops.group(),

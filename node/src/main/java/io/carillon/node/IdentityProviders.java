@@ -1,30 +1,47 @@
 package io.carillon.node;
 
 import io.carillon.auth.AuthException;
+import io.carillon.auth.CredentialCheck;
+import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.jwt.TokenCheck;
+import io.carillon.auth.jwt.TokenMethod;
 import io.carillon.auth.jwt.TokenVerifier;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.JwtConfig;
+import io.carillon.config.auth.JwtKeys;
+import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.OidcConfig;
+import io.carillon.config.listener.ListenerAccess;
+import io.carillon.metrics.Readiness;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The token verifiers of MQTT clients and of administrators. */
 final class IdentityProviders {
     private final Optional<TokenCheck> clients;
     private final Optional<TokenVerifier> admins;
+    private final boolean readyWithoutKeys;
 
     IdentityProviders(
             CarillonConfig config,
             FailedAttempts failures,
+            Optional<Path> dataDir,
+            Predicate<String> isRestrictedGroup,
             Runnable onKeyWithdrawal,
             ShutdownStack parts)
             throws AuthException {
         InstantSource clock = InstantSource.system();
+        Optional<Path> clientKeys = dataDir.map(dir -> dir.resolve("jwt-keys.json"));
+        Optional<Path> adminKeys = dataDir.map(dir -> dir.resolve("oidc-keys.json"));
+        readyWithoutKeys = config.get(JwtKeys.READY_WITHOUT_KEYS);
         Optional<JwtConfig> jwt = config.auth().jwt();
         clients =
                 jwt.isEmpty()
@@ -33,7 +50,12 @@ final class IdentityProviders {
                                 parts.add(
                                         "tokens",
                                         new TokenCheck(
-                                                jwt.get(), clock, failures, onKeyWithdrawal)));
+                                                jwt.get(),
+                                                clock,
+                                                failures,
+                                                clientKeys,
+                                                isRestrictedGroup,
+                                                onKeyWithdrawal)));
         Optional<OidcConfig> oidc = config.admin().oidc();
         admins =
                 oidc.isEmpty()
@@ -41,11 +63,40 @@ final class IdentityProviders {
                         : Optional.of(
                                 parts.add(
                                         "admin tokens",
-                                        new TokenVerifier(oidc.get().tokens(), clock, () -> {})));
+                                        new TokenVerifier(
+                                                oidc.get().tokens(), clock, adminKeys, () -> {})));
     }
 
-    Optional<TokenCheck> clients() {
-        return clients;
+    /** The check of JWTs, if the listener offers it. */
+    Optional<CredentialCheck> jwt(ListenerAccess listener) {
+        return clients.isPresent() && listener.offers(LoginMethod.JWT)
+                ? Optional.of(clients.get())
+                : Optional.empty();
+    }
+
+    Optional<CredentialCheck> introspection(ListenerAccess listener) {
+        return clients.isPresent() && listener.offers(LoginMethod.INTROSPECTION)
+                ? clients.get().opaque()
+                : Optional.empty();
+    }
+
+    Optional<EnhancedAuthenticator> enhanced(ListenerAccess listener) {
+        List<CredentialCheck> checks =
+                Stream.concat(jwt(listener).stream(), introspection(listener).stream()).toList();
+        return checks.isEmpty() ? Optional.empty() : Optional.of(new TokenMethod(checks));
+    }
+
+    /**
+     * Stops a rolling restart at a node without keys. A later loss of keys affects all nodes alike,
+     * so it leaves them ready for other clients.
+     */
+    void delayUntilKeysLoad(Readiness readiness) {
+        if (clients.isPresent() && !readyWithoutKeys) {
+            readiness.notReady(
+                    "jwt",
+                    "the token issuer's keys are not loaded; check the identity provider, or set auth.jwt.readyWithoutKeys");
+            var _ = clients.get().verifier().keysLoaded().thenRun(() -> readiness.ready("jwt"));
+        }
     }
 
     Optional<TokenVerifier> admins() {

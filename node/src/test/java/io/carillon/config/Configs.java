@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads configurations of text and maps, for tests. */
-final class Configs {
+public final class Configs {
     private Configs() {}
 
     static EffectiveConfig effective(String yaml, Map<String, String> environment, String... sets)
@@ -13,7 +13,7 @@ final class Configs {
                 .read("test.yaml", yaml, List.of(sets));
     }
 
-    static CarillonConfig read(String yaml, String... sets) throws ConfigException {
+    public static CarillonConfig read(String yaml, String... sets) throws ConfigException {
         return effective(yaml, Map.of(), sets).config();
     }
 

@@ -41,6 +41,7 @@ final class DefaultsTest {
             admin.http.enabled true
             admin.http.requestRate 2000
             admin.oidc.introspection false
+            admin.oidc.recheckInterval 30000
             admin.oidc.rolesClaim groups
             admin.oidc.scopes [openid, profile, email]
             admin.oidc.sessionLifetime 28800000
@@ -50,6 +51,7 @@ final class DefaultsTest {
             auth.certificate.clientId NONE
             auth.certificate.userName CN
             auth.clientId ANY
+            auth.http.allTopicsIf ABSENT
             auth.http.cache 60000
             auth.http.maxCacheEntries 10000
             auth.http.maxCalls 64
@@ -60,7 +62,9 @@ final class DefaultsTest {
             auth.jwt.introspection.cache 60000
             auth.jwt.introspection.maxCacheEntries 10000
             auth.jwt.introspection.maxCalls 64
+            auth.jwt.introspection.outageCache 86400000
             auth.jwt.keysRefresh 600000
+            auth.jwt.readyWithoutKeys false
             auth.jwt.userClaim sub
             auth.passwords.failuresMax 10
             auth.takeover SAME_USER

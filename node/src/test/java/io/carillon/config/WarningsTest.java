@@ -70,6 +70,13 @@ final class WarningsTest {
     }
 
     @Test
+    void ofAnIssuerWhoseCallersChooseTheAudience() throws Exception {
+        String yaml = "auth: {jwt: {issuer: 'https://kubernetes.default.svc', audience: mqtt}}";
+        assertTrue(Configs.read(yaml).warnings().getFirst().contains("auth.jwt.requiredClaims"));
+        assertEquals(List.of(), Configs.read(yaml, "auth.jwt.requiredClaims=sub=app").warnings());
+    }
+
+    @Test
     void ofTokensThatWereMadeForOthers(@TempDir Path folder) throws Exception {
         Path secret = Files.createFile(folder.resolve("secret"));
         String[] settings = {"auth.jwt.secretFile=" + secret, "auth.jwt.algorithms=HS256", ""};

@@ -90,7 +90,8 @@ final class TokenLoginTest {
     void withoutKeysTheClientIsNotToBlame() throws Exception {
         node.close();
         loginService.stop(0);
-        node = Node.start(folder, authority, "JWT", Authority.url(loginService));
+        // No keys are saved for this URL.
+        node = Node.start(folder, authority, "JWT", Authority.url(loginService) + "/other");
         assertEquals(SERVER_UNAVAILABLE, connectWith(issuer.token("ann")));
     }
 

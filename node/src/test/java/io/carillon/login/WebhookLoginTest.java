@@ -59,9 +59,11 @@ final class WebhookLoginTest {
         boolean known =
                 question.contains("\"userName\":\"ann\"")
                         && question.contains("\"password\":\"\\\"right\\\"\"");
-        byte[] answer =
-                ("{\"result\":\"" + (itIsMe && known ? "allow" : "deny") + "\"}")
-                        .getBytes(StandardCharsets.UTF_8);
+        String json =
+                question.contains("\"cy\"")
+                        ? "{\"result\":\"allow\",\"publish\":7}"
+                        : "{\"result\":\"" + (itIsMe && known ? "allow" : "deny") + "\"}";
+        byte[] answer = json.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();
@@ -130,6 +132,13 @@ final class WebhookLoginTest {
                         "auth.http.noAnswer=next",
                         "auth.allowAnonymous=loopback")) {
             assertEquals(SUCCESS, connectAs(node, "bob", "secret"));
+        }
+    }
+
+    @Test
+    void aMalformedRestrictionDoesNotMakeTheClientAnonymous() throws Exception {
+        try (Node node = start("auth.http.noAnswer=next", "auth.allowAnonymous=loopback")) {
+            assertEquals(SERVER_UNAVAILABLE, connectAs(node, "cy", "secret"));
         }
     }
 

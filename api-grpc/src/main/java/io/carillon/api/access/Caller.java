@@ -48,5 +48,10 @@ public record Caller(
          * @throws Refused if they were revoked or have expired
          */
         Role currentRole() throws Refused;
+
+        /** Rechecks them with their identity provider now. False if it is unavailable. */
+        default boolean confirm() {
+            return true;
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.carillon.api.access.Permissions;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.access.Role;
 import io.carillon.api.v1.ClusterServiceGrpc;
+import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -68,6 +69,9 @@ final class AuthInterceptor implements ServerInterceptor {
         try {
             SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
             String authorization = Objects.requireNonNullElse(headers.get(Login.AUTHORIZATION), "");
+            if (issuesToken(call.getMethodDescriptor()) && LoginSessions.isSession(authorization)) {
+                sessions.confirm(authorization);
+            }
             Caller authenticated =
                     LoginSessions.isSession(authorization)
                             ? sessions.find(authorization, login.proxies().describe(from, headers))
@@ -112,6 +116,12 @@ final class AuthInterceptor implements ServerInterceptor {
                         && Login.isThisHost(
                                 call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
                                 headers));
+    }
+
+    /** A token outlives the session that issues it. */
+    private static boolean issuesToken(MethodDescriptor<?, ?> method) {
+        return method.equals(TokenServiceGrpc.getCreateTokenMethod())
+                || method.equals(TokenServiceGrpc.getPutTokenMethod());
     }
 
     private static boolean isOpen(ServerCall<?, ?> call, Metadata headers) {

@@ -112,6 +112,20 @@ public final class LoginSessions {
                 .withAliases(login.getAliasesList());
     }
 
+    /**
+     * Rechecks a single sign-on of this node with the identity provider, however recent the last
+     * check is.
+     */
+    void confirm(String authorization) throws Refused {
+        Matcher token = BEARER.matcher(authorization);
+        Session session = token.matches() ? lookUp(digest(token.group(1)), false) : null;
+        if (session != null && !session.caller.credentials().confirm()) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "the identity provider cannot confirm this session; try again, or use a local token");
+        }
+    }
+
     void end(String authorization) throws Refused {
         askIssuer(authorization, true);
     }

@@ -86,6 +86,13 @@ public final class ListenerAcls implements Authorizer {
         return of(identity).subject(identity).groups();
     }
 
+    /** Whether any source has a deny rule for this group. */
+    public boolean restricts(String group) {
+        return stored.ofGroup(group).rules.hasDenyRule()
+                || stored.global().rules.restricts(group)
+                || files.stream().anyMatch(file -> file.policy().restricts(group));
+    }
+
     /** The rules of all sources that may apply to a client, and the default. */
     public Set<RuleScope> scopes(Identity identity) {
         return of(identity).scopes(identity);

@@ -177,6 +177,12 @@ final class OrderedRules implements Policy {
     }
 
     @Override
+    public boolean restricts(String group) {
+        return rules.stream()
+                .anyMatch(rule -> !rule.allows() && rule.who().groups().contains(group));
+    }
+
+    @Override
     public boolean goByClientId() {
         return rules.stream()
                 .anyMatch(rule -> rule.action() != Action.CONNECT && rule.namesClient());

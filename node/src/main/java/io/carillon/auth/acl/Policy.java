@@ -17,6 +17,9 @@ interface Policy {
     /** Whether a deny rule decides, as opposed to an allow rule or none. */
     boolean denies(Subject subject, Operation operation);
 
+    /** Whether a deny rule applies to the members of a group in particular. */
+    boolean restricts(String group);
+
     /** True if permissions depend on the client ID. */
     boolean goByClientId();
 

@@ -106,6 +106,15 @@ final class Rules implements Policy {
         return index.find(subject, rule -> rule.meets(subject, operation.topic())) != null;
     }
 
+    boolean hasDenyRule() {
+        return all.stream().anyMatch(rule -> !rule.allows());
+    }
+
+    @Override
+    public boolean restricts(String group) {
+        return all.stream().anyMatch(rule -> !rule.allows() && rule.who().groups().contains(group));
+    }
+
     @Override
     public boolean goByClientId() {
         return byClientId;

@@ -17,6 +17,7 @@ import io.carillon.loop.AnyThread;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -61,6 +62,9 @@ final class Introspection implements AutoCloseable {
     private final AnswerCache<Verdict> valid;
     private final AnswerCache<Verdict> invalid;
 
+    /** Tokens that were active when last asked about, for an outage. */
+    private final AnswerCache<Verdict> lastActive;
+
     private volatile @Nullable String failure;
     private volatile long failedAt;
 
@@ -87,6 +91,11 @@ final class Introspection implements AutoCloseable {
                         System::nanoTime);
         long cacheNanos = TimeUnit.MILLISECONDS.toNanos(config.cacheMillis());
         this.valid = new AnswerCache<>(cacheNanos, config.cacheEntriesMax(), System::nanoTime);
+        this.lastActive =
+                new AnswerCache<>(
+                        TimeUnit.MILLISECONDS.toNanos(config.outageCacheMillis()),
+                        config.cacheEntriesMax(),
+                        System::nanoTime);
         this.invalid =
                 new AnswerCache<>(
                         Math.min(cacheNanos, KeyCache.PAUSE_NANOS),
@@ -125,8 +134,7 @@ final class Introspection implements AutoCloseable {
                                 }),
                 () ->
                         finish.accept(
-                                new Verdict.Unavailable(
-                                        "too many tokens are awaiting introspection")));
+                                unavailable(key, "too many tokens are awaiting introspection")));
         return result;
     }
 
@@ -150,10 +158,17 @@ final class Introspection implements AutoCloseable {
                                                     .encodeToString(credentials.getBytes(UTF_8)))
                             .POST(HttpRequest.BodyPublishers.ofString(form))
                             .build();
-            String json = service.send(request).join();
+            HttpResponse<String> response = service.exchange(request).join();
+            if (!RemoteService.isOutage(response.statusCode())) {
+                lastActive.remove(key);
+            }
+            String json = RemoteService.body(response);
             Verdict verdict = interpret(json, issuer, clock);
             if (json.length() <= CACHED_CHARS_MAX) {
                 (verdict instanceof Verdict.Valid ? valid : invalid).keep(key, verdict);
+                if (verdict instanceof Verdict.Valid) {
+                    lastActive.keep(key, verdict);
+                }
             }
             failure = null;
             return verdict;
@@ -163,8 +178,13 @@ final class Introspection implements AutoCloseable {
                     "token introspection at " + service + " failed: " + AuthException.describe(e);
             failure = cause;
             LOG.error("{}; check the provider and the client secret", cause);
-            return new Verdict.Unavailable("the identity provider is unavailable");
+            return unavailable(key, "the identity provider is unavailable");
         }
+    }
+
+    private Verdict unavailable(String key, String cause) {
+        Verdict last = failure == null ? null : lastActive.find(key);
+        return last == null ? new Verdict.Unavailable(cause) : last;
     }
 
     static Verdict interpret(String json, Optional<String> issuer, InstantSource clock)
@@ -173,7 +193,7 @@ final class Introspection implements AutoCloseable {
         if (object == null) {
             throw new AuthException("the response is not a JSON object");
         }
-        JWTClaimsSet response = JWTClaimsSet.parse(object);
+        JWTClaimsSet response = StandardClaims.parse(object);
         if (!(response.getClaim("active") instanceof Boolean active)) {
             throw new AuthException("the response has no boolean field \"active\"");
         }
@@ -202,7 +222,7 @@ final class Introspection implements AutoCloseable {
         if (response.getExpirationTime() == null) {
             claims.expirationTime(Date.from(clock.instant().plus(LIFETIME_WITHOUT_EXP)));
         }
-        return new Verdict.Valid(claims.build(), Proof.LASTING);
+        return new Verdict.Valid(claims.build(), Proof.LASTING, null);
     }
 
     /** Probes a failed endpoint, so that its status recovers without a login. */

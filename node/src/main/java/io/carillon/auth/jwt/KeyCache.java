@@ -1,13 +1,18 @@
 package io.carillon.auth.jwt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.auth.AuthException;
 import io.carillon.auth.ProviderStatus;
+import io.carillon.auth.remote.AnswerCache;
 import io.carillon.loop.AnyThread;
 import java.security.Key;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +27,10 @@ final class KeyCache {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
     private static final long KEPT_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
 
-    /** Between retries, and between reads for unknown keys, which any client can cause. */
+    /** Between retries, and between reads for the same unknown key, which any client can cause. */
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int MISSING_KEYS_MAX = 4_096;
 
     /** The source of keys. Does not block; fails with a cause for the log. */
     @FunctionalInterface
@@ -31,17 +38,26 @@ final class KeyCache {
         CompletableFuture<TrustedKeys> read();
     }
 
+    /** Keys from before a restart. */
+    record Saved(TrustedKeys keys, Duration age) {}
+
     private final String name;
     private final Source source;
     private final long refreshNanos;
     private final LongSupplier nanoTime;
     private final Runnable onWithdrawal;
+    private final AnswerCache<Boolean> missing;
+    private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
     private volatile TrustedKeys keys;
+    private TrustedKeys fallback = TrustedKeys.NONE;
     private long readAt;
     private long refreshAt;
     private long quietUntil;
     private @Nullable String failure;
     private @Nullable CompletableFuture<TrustedKeys> reading;
+
+    /** Logins that wait for the next read. */
+    private @Nullable CompletableFuture<TrustedKeys> queued;
 
     /**
      * Creates the cache without reading the source.
@@ -65,6 +81,20 @@ final class KeyCache {
         this.readAt = nanoTime.getAsLong();
         this.refreshAt = first.entries().isEmpty() ? readAt : readAt + refreshNanos;
         this.quietUntil = readAt;
+        this.missing = new AnswerCache<>(PAUSE_NANOS, MISSING_KEYS_MAX, nanoTime);
+        if (!first.entries().isEmpty()) {
+            loaded.complete(true);
+        }
+    }
+
+    /** Saved keys are used only if the first read fails, since one may have been withdrawn. */
+    synchronized void fallBackTo(Saved saved) {
+        fallback = saved.keys();
+        readAt -= Math.clamp(TimeUnit.NANOSECONDS.convert(saved.age()), 0, KEPT_NANOS_MAX);
+    }
+
+    CompletableFuture<?> loaded() {
+        return loaded;
     }
 
     /** The usable keys, possibly none. Never waits for the source. */
@@ -86,36 +116,68 @@ final class KeyCache {
     /** Starts a refresh if one is due. */
     void tick() {
         synchronized (this) {
-            if (nanoTime.getAsLong() - refreshAt < 0) {
+            if (queued == null && nanoTime.getAsLong() - refreshAt < 0) {
                 return;
             }
         }
         var _ = reload();
     }
 
-    /** Reads the source for an unknown key, unless that was just done. Never fails. */
-    CompletableFuture<TrustedKeys> renewed() {
-        return read(true);
+    /**
+     * Reads the source for a key that a token needs, unless that key was just looked for. Never
+     * fails.
+     *
+     * @param found tests whether a key set has the key
+     */
+    CompletableFuture<TrustedKeys> renewed(String keyId, Predicate<TrustedKeys> found) {
+        String id = UUID.nameUUIDFromBytes(keyId.getBytes(UTF_8)).toString(); // bounds its size
+        CompletableFuture<TrustedKeys> pending;
+        synchronized (this) {
+            if (missing.find(id) != null) {
+                return CompletableFuture.completedFuture(current());
+            }
+            pending = reading == null ? CompletableFuture.completedFuture(current()) : reading;
+        }
+        // A read in progress may have begun before the key was published.
+        return pending.thenCompose(known -> found.test(known) ? pending : nextRead())
+                .thenApply(
+                        fresh -> {
+                            if (!found.test(fresh)) {
+                                missing.keep(id, true);
+                            }
+                            return fresh;
+                        });
+    }
+
+    /**
+     * Soon after another such read it waits for the next tick, which bounds the provider's load.
+     */
+    private CompletableFuture<TrustedKeys> nextRead() {
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            if (now - quietUntil < 0) {
+                if (failure != null) {
+                    return CompletableFuture.completedFuture(current());
+                }
+                if (queued == null) {
+                    queued = new CompletableFuture<>();
+                }
+                return queued;
+            }
+            quietUntil = now + PAUSE_NANOS;
+        }
+        return reload();
     }
 
     /** Reads the source now, however recent the last attempt was. */
     CompletableFuture<TrustedKeys> reload() {
-        return read(false);
-    }
-
-    private CompletableFuture<TrustedKeys> read(boolean rateLimited) {
-        CompletableFuture<TrustedKeys> answer = new CompletableFuture<>();
+        CompletableFuture<TrustedKeys> answer;
         synchronized (this) {
             if (reading != null) {
                 return reading;
             }
-            if (rateLimited) {
-                long now = nanoTime.getAsLong();
-                if (now - quietUntil < 0) {
-                    return CompletableFuture.completedFuture(current());
-                }
-                quietUntil = now + PAUSE_NANOS;
-            }
+            answer = queued == null ? new CompletableFuture<>() : queued;
+            queued = null;
             reading = answer;
         }
         var _ =
@@ -127,6 +189,9 @@ final class KeyCache {
                                     } else if (replace(fresh)) {
                                         onWithdrawal.run();
                                     }
+                                    if (!current().entries().isEmpty()) {
+                                        loaded.complete(true);
+                                    }
                                     answer.complete(current());
                                 });
         return answer;
@@ -136,6 +201,7 @@ final class KeyCache {
     private synchronized boolean replace(TrustedKeys fresh) {
         boolean withdrawn = keys.entries().stream().anyMatch(old -> !fresh.contains(old.key()));
         keys = fresh;
+        fallback = TrustedKeys.NONE;
         if (fresh.entries().isEmpty()) {
             failed("the key set is empty");
             return withdrawn;
@@ -155,6 +221,9 @@ final class KeyCache {
     }
 
     private synchronized void failed(String cause) {
+        if (keys.entries().isEmpty()) {
+            keys = fallback;
+        }
         reading = null;
         failure = "cannot load JWT keys from " + name + ": " + cause;
         quietUntil = nanoTime.getAsLong() + PAUSE_NANOS;

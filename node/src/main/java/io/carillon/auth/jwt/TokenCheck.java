@@ -6,20 +6,21 @@ import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
-import io.carillon.auth.LoginAttempt;
+import io.carillon.auth.remote.CallLimiter;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.watch.Reloadable;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Clients whose password is a token (JWT). What is no token at all is for other checks. */
 @AnyThread
@@ -30,14 +31,12 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
     /** A tenth of a second's worth, or some of them. */
     private static final int THROTTLED_MAX = 500;
 
-    /** Whom a token names is known only once it is verified; no user's name holds U+0000. */
-    private static final String NOBODY = "\0";
-
     private final TokenRules rules;
     private final TokenVerifier verifier;
 
     /** Introspections for addresses with many invalid tokens, which must not crowd out others. */
-    private final Semaphore throttledIntrospections = new Semaphore(4);
+    private final CallLimiter throttledIntrospections =
+            new CallLimiter(4, TimeUnit.SECONDS.toNanos(4), System::nanoTime);
 
     /** Verifying takes a tenth of a millisecond, or several: event loops have other clients. */
     private final ThreadPoolExecutor workers;
@@ -48,7 +47,7 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
      */
     private final ThreadPoolExecutor throttledWorker;
 
-    private final FailedAttempts failures;
+    private final InvalidTokens failures;
 
     /**
      * Reads keys that are in files, and blocks on that.
@@ -60,14 +59,17 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
             JwtConfig config,
             InstantSource clock,
             FailedAttempts failures,
+            Optional<Path> keysFile,
+            Predicate<String> isRestrictedGroup,
             Runnable onKeyWithdrawal)
             throws AuthException {
-        this.failures = failures;
-        this.rules = new TokenRules(config);
+        this.failures = new InvalidTokens(failures);
+        this.rules = new TokenRules(config, isRestrictedGroup);
         this.verifier =
                 new TokenVerifier(
                         config,
                         clock,
+                        keysFile,
                         config.disconnectOnKeyWithdrawal() ? onKeyWithdrawal : () -> {});
         this.workers = threads(Runtime.getRuntime().availableProcessors(), WAITING_MAX, "token-");
         this.throttledWorker = threads(1, THROTTLED_MAX, "token-throttled-");
@@ -98,7 +100,7 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
             answer.accept(Optional.empty());
             return;
         }
-        boolean throttled = failures.hasManyFailures(login.address());
+        boolean throttled = failures.isThrottled(login);
         try {
             (throttled ? throttledWorker : workers)
                     .execute(
@@ -111,7 +113,7 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
             answer.accept(
                     Optional.of(
                             throttled
-                                    ? failures.heldOff("too many invalid tokens from its address")
+                                    ? failures.heldOff()
                                     : new AuthResult.Refused(
                                             ReasonCode.SERVER_BUSY,
                                             "too many tokens are awaiting verification")));
@@ -125,7 +127,7 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
         if (verdict.isPresent()
                 && verdict.get() instanceof AuthResult.Refused refused
                 && refused.reason() == ReasonCode.BAD_USER_NAME_OR_PASSWORD) {
-            failures.add(LoginAttempt.of(login, NOBODY, login.password()));
+            failures.add(login);
         }
         answer.accept(verdict);
     }
@@ -173,22 +175,27 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
                 answer.accept(Optional.empty());
                 return;
             }
-            int permits = failures.hasManyFailures(login.address()) ? 1 : 0;
-            if (!throttledIntrospections.tryAcquire(permits)) {
-                answer.accept(
-                        Optional.of(failures.heldOff("too many invalid tokens from its address")));
+            if (!failures.isThrottled(login)) {
+                introspect(password, login, answer);
                 return;
             }
+            Consumer<Optional<AuthResult.Final>> release =
+                    verdict -> {
+                        // Not inline: cached verdicts would recurse through the whole queue.
+                        Thread.startVirtualThread(throttledIntrospections::done);
+                        answer.accept(verdict);
+                    };
+            throttledIntrospections.take(
+                    () -> introspect(password, login, release),
+                    () -> answer.accept(Optional.of(failures.heldOff())));
+        }
+
+        private void introspect(
+                byte[] token, Login login, Consumer<Optional<AuthResult.Final>> answer) {
             var _ =
-                    verifier.introspect(new String(password, StandardCharsets.US_ASCII))
-                            .thenAccept(
-                                    verdict -> {
-                                        throttledIntrospections.release(permits);
-                                        answered(
-                                                Optional.of(rules.judge(verdict, login)),
-                                                login,
-                                                answer);
-                                    });
+                    verifier.introspect(new String(token, StandardCharsets.US_ASCII))
+                            .thenApply(verdict -> Optional.of(rules.judge(verdict, login)))
+                            .thenAccept(result -> answered(result, login, answer));
         }
     }
 

@@ -10,6 +10,7 @@ import io.carillon.config.auth.JwtConfig.PublicKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.watch.Reloadable;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +42,8 @@ final class TokenKeys implements Reloadable, AutoCloseable {
     private final @Nullable Discovery discovery;
 
     /** Blocks on files; a URL is fetched in the background. */
-    TokenKeys(JwtConfig config, Runnable onWithdrawal) throws AuthException {
+    TokenKeys(JwtConfig config, InstantSource clock, Optional<Path> keysFile, Runnable onWithdrawal)
+            throws AuthException {
         secret =
                 config.secret().isPresent()
                         ? ofFile(
@@ -53,14 +55,17 @@ final class TokenKeys implements Reloadable, AutoCloseable {
         if (source instanceof PublicKeys.Url url) {
             service = new RemoteService(url.service());
             discovery = url.discovered() ? new Discovery(service, url.service().url()) : null;
+            Optional<SavedKeys> saved =
+                    keysFile.map(file -> new SavedKeys(file, url.service().url(), clock));
             publicKeys =
                     new KeyCache(
                             service.toString(),
-                            remote(service, discovery),
+                            remote(service, discovery, saved),
                             TrustedKeys.NONE,
                             TimeUnit.MILLISECONDS.toNanos(url.refreshMillis()),
                             System::nanoTime,
                             onWithdrawal);
+            saved.flatMap(SavedKeys::load).ifPresent(publicKeys::fallBackTo);
         } else {
             service = null;
             discovery = null;
@@ -102,9 +107,18 @@ final class TokenKeys implements Reloadable, AutoCloseable {
                 onWithdrawal);
     }
 
-    private static KeyCache.Source remote(RemoteService service, @Nullable Discovery discovery) {
+    private static KeyCache.Source remote(
+            RemoteService service, @Nullable Discovery discovery, Optional<SavedKeys> saved) {
         Reading<String> parser = json -> KeyReader.published(json, service.toString());
-        return () -> fetch(service, discovery).thenApply(json -> read(parser, json));
+        return () ->
+                fetch(service, discovery)
+                        .thenApplyAsync(
+                                json -> {
+                                    TrustedKeys keys = read(parser, json);
+                                    saved.ifPresent(file -> file.save(keys));
+                                    return keys;
+                                },
+                                BLOCKING);
     }
 
     private static CompletableFuture<String> fetch(
@@ -129,6 +143,14 @@ final class TokenKeys implements Reloadable, AutoCloseable {
     KeyCache of(JWSHeader header) {
         return Objects.requireNonNull(
                 JWSAlgorithm.Family.HMAC_SHA.contains(header.getAlgorithm()) ? secret : publicKeys);
+    }
+
+    boolean isRemote(JWSHeader header) {
+        return service != null && of(header).equals(publicKeys);
+    }
+
+    CompletableFuture<?> loaded() {
+        return publicKeys == null ? CompletableFuture.completedFuture(true) : publicKeys.loaded();
     }
 
     Optional<Discovery> discovery() {

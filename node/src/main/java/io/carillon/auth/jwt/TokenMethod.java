@@ -2,10 +2,11 @@ package io.carillon.auth.jwt;
 
 import io.carillon.auth.Authenticator;
 import io.carillon.auth.AuthenticatorChain;
+import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.Login;
 import io.carillon.loop.AnyThread;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * MQTT 5.0 enhanced authentication with a token as the Authentication Data, which allows renewal.
@@ -14,10 +15,10 @@ import java.util.stream.Stream;
 public final class TokenMethod implements EnhancedAuthenticator {
     private final Authenticator checks;
 
-    public TokenMethod(TokenCheck tokens) {
+    public TokenMethod(List<CredentialCheck> tokenChecks) {
         checks =
                 new AuthenticatorChain(
-                        Stream.concat(Stream.of(tokens), tokens.opaque().stream()).toList(),
+                        tokenChecks,
                         (_, answer) ->
                                 answer.accept(
                                         TokenRules.refused(

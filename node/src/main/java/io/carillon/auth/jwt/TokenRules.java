@@ -5,6 +5,7 @@ import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
+import io.carillon.auth.GroupReader;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Proof;
@@ -14,14 +15,19 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a client's identity and permissions from its verified token. */
 @AnyThread
 final class TokenRules {
     private final JwtConfig config;
+    private final TokenPolicy policy;
+    private final GroupReader groupReader;
 
     private record TokenProof(Proof signature, boolean forClientId) implements Proof {
         @Override
@@ -35,26 +41,29 @@ final class TokenRules {
         }
     }
 
-    TokenRules(JwtConfig config) {
+    TokenRules(JwtConfig config, Predicate<String> isRestrictedGroup) {
         this.config = config;
+        policy = new TokenPolicy(config.requirements());
+        groupReader =
+                new GroupReader(
+                        config.claims().groupsSeparator(),
+                        "auth.jwt.groupsSeparator",
+                        isRestrictedGroup);
     }
 
     AuthResult.Final judge(Verdict verdict, Login login) {
         return switch (verdict) {
-            case Verdict.Valid(JWTClaimsSet claims, Proof signature) ->
-                    identify(
-                            claims,
-                            config.disconnectOnKeyWithdrawal() ? signature : Proof.LASTING,
-                            login);
+            case Verdict.Valid token -> identify(token, login);
             case Verdict.Invalid(String cause) -> refused(cause);
             case Verdict.Unavailable(String cause) ->
                     new AuthResult.Refused(ReasonCode.SERVER_UNAVAILABLE, cause);
         };
     }
 
-    private AuthResult.Final identify(JWTClaimsSet token, Proof signature, Login login) {
+    private AuthResult.Final identify(Verdict.Valid token, Login login) {
         try {
-            Claims claims = new Claims(token.getClaims());
+            Claims claims = policy.checkAccessToken(token, login.certificate());
+            rejectUnreadAcl(claims);
             JwtConfig.Claims names = config.claims();
             if (names.clientId().isPresent()) {
                 String clientId = claims.text(names.clientId().get());
@@ -68,17 +77,40 @@ final class TokenRules {
             if (user == null) {
                 return refused("its token has no claim " + names.userName());
             }
+            Proof signature =
+                    config.disconnectOnKeyWithdrawal() ? token.signature() : Proof.LASTING;
             Proof proof = new TokenProof(signature, names.clientId().isPresent());
-            return new AuthResult.Accepted(Identity.of(user, login, grant(token, claims), proof));
+            return new AuthResult.Accepted(
+                    Identity.of(user, login, grant(token.claims(), claims), proof));
         } catch (AuthException | RuntimeException e) {
             return refused("its token is not accepted: " + e.getMessage());
+        }
+    }
+
+    /** Tokens issued for EMQX restrict their topics in the claim acl. */
+    private void rejectUnreadAcl(Claims claims) throws AuthException {
+        boolean readsTopics =
+                config.claims().publish().isPresent() || config.claims().subscribe().isPresent();
+        if (readsTopics || !claims.has("acl")) {
+            return;
+        }
+        if (Stream.of("acl.pub", "acl.sub", "acl.all").anyMatch(claims::has)
+                || (claims.value("acl") instanceof List<?> rules
+                        && rules.stream()
+                                .anyMatch(
+                                        each ->
+                                                each instanceof Map<?, ?> rule
+                                                        && rule.containsKey("topic")))) {
+            throw claims.rejection(
+                    "acl",
+                    "acl restricts topics, but auth.jwt.publishClaim and subscribeClaim are not set");
         }
     }
 
     private Grant grant(JWTClaimsSet token, Claims claims) throws AuthException {
         Optional<String> groups = config.claims().groups();
         return new Grant(
-                groups.isPresent() ? claims.words(groups.get()) : Set.of(),
+                groups.isPresent() ? groupReader.read(claims, groups.get()) : Set.of(),
                 filters(config.claims().publish(), claims),
                 filters(config.claims().subscribe(), claims),
                 token.getExpirationTime()

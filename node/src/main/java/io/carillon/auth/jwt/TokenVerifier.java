@@ -16,6 +16,7 @@ import io.carillon.auth.ProviderStatus;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.watch.Reloadable;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.interfaces.EdECPublicKey;
@@ -27,22 +28,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Verifies the tokens of one issuer, by signature or by introspection. Its futures never fail. */
 @AnyThread
 public final class TokenVerifier implements Reloadable, AutoCloseable {
+    private static final Verdict WRONG_SIGNATURE =
+            new Verdict.Invalid("the signature of its token is wrong");
+
     private final List<String> algorithms;
     private final TokenKeys keys;
     private final Optional<Introspection> introspection;
     private final DefaultJWSVerifierFactory verifiers = new DefaultJWSVerifierFactory();
     private final DefaultJWTClaimsVerifier<SecurityContext> standardClaims;
 
-    /** Blocks on files, but not on the issuer. */
-    public TokenVerifier(JwtConfig config, InstantSource clock, Runnable onKeyWithdrawal)
+    /** Blocks on files, but not on the issuer. Fetched keys are saved in {@code keysFile}. */
+    public TokenVerifier(
+            JwtConfig config,
+            InstantSource clock,
+            Optional<Path> keysFile,
+            Runnable onKeyWithdrawal)
             throws AuthException {
         algorithms = config.algorithms();
         standardClaims = standardClaims(config, clock);
-        keys = new TokenKeys(config, onKeyWithdrawal);
+        keys = new TokenKeys(config, clock, keysFile, onKeyWithdrawal);
         try {
             introspection =
                     config.introspection().isEmpty()
@@ -106,7 +115,7 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
         return introspection.orElseThrow().verify(token).thenApply(this::checkClaims);
     }
 
-    /** Checks no claim. Waits for the issuer only if the key is unknown. */
+    /** Checks no claim. Waits for the issuer only if no known key verifies the token. */
     public CompletableFuture<Verdict> verifySignature(JWT token) {
         String algorithm = String.valueOf(token.getHeader().getAlgorithm());
         if (!(token instanceof SignedJWT signed) || !algorithms.contains(algorithm)) {
@@ -120,17 +129,32 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
         JWSHeader header = signed.getHeader();
         KeyCache cache = keys.of(header);
         return CompletableFuture.completedFuture(cache.current())
-                .thenCompose(
-                        known ->
-                                known.matching(header).isEmpty()
-                                        ? cache.renewed()
-                                        : CompletableFuture.completedFuture(known))
-                .thenApply(trusted -> checkSignature(signed, trusted.matching(header), cache))
+                .thenCompose(known -> checkOrRenew(signed, known, cache))
                 .exceptionally(
                         failure ->
                                 new Verdict.Invalid(
                                         "its token cannot be verified: "
                                                 + AuthException.describe(failure)));
+    }
+
+    private CompletableFuture<Verdict> checkOrRenew(
+            SignedJWT token, TrustedKeys known, KeyCache cache) {
+        JWSHeader header = token.getHeader();
+        List<Key> candidates = known.matching(header);
+        Verdict verdict = checkSignature(token, candidates, cache);
+        // Some providers rotate a key without changing its ID, or use no IDs.
+        boolean mayBeRotated =
+                candidates.isEmpty() || (verdict.equals(WRONG_SIGNATURE) && keys.isRemote(header));
+        if (!mayBeRotated) {
+            return CompletableFuture.completedFuture(verdict);
+        }
+        Predicate<TrustedKeys> changed = fresh -> !fresh.matching(header).equals(candidates);
+        return cache.renewed(String.valueOf(header.getKeyID()), changed)
+                .thenApply(
+                        fresh ->
+                                candidates.isEmpty() || changed.test(fresh)
+                                        ? checkSignature(token, fresh.matching(header), cache)
+                                        : verdict);
     }
 
     private Verdict checkSignature(SignedJWT token, List<Key> candidates, KeyCache cache) {
@@ -146,18 +170,19 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
                 if (key instanceof EdECPublicKey edwards
                         ? EdDsa.verifies(token, edwards)
                         : token.verify(verifiers.createJWSVerifier(header, key))) {
-                    JWTClaimsSet claims = token.getJWTClaimsSet();
+                    JWTClaimsSet claims = StandardClaims.parse(token.getPayload().toJSONObject());
                     Proof signature =
                             () ->
                                     cache.isWithdrawn(key)
                                             ? "the key that signed its token was withdrawn"
                                             : null;
-                    return claims == null
-                            ? new Verdict.Invalid("its token holds no claims")
-                            : new Verdict.Valid(claims, signature);
+                    return new Verdict.Valid(
+                            claims,
+                            signature,
+                            header.getType() == null ? null : header.getType().getType());
                 }
             }
-            return new Verdict.Invalid("the signature of its token is wrong");
+            return WRONG_SIGNATURE;
         } catch (JOSEException | GeneralSecurityException | ParseException e) {
             return new Verdict.Invalid("its token cannot be verified: " + e.getMessage());
         }
@@ -179,6 +204,11 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
 
     public Optional<Discovery> discovery() {
         return keys.discovery();
+    }
+
+    /** Completes when keys are first available, from the issuer or from disk. */
+    public CompletableFuture<?> keysLoaded() {
+        return keys.loaded();
     }
 
     public Optional<ProviderStatus> keyStatus() {

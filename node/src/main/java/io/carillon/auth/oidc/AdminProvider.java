@@ -1,7 +1,12 @@
 package io.carillon.auth.oidc;
 
+import static io.carillon.auth.oidc.LoginErrors.rejected;
+import static io.carillon.auth.oidc.LoginErrors.require;
+import static io.carillon.auth.oidc.LoginErrors.unavailable;
+
 import com.google.rpc.Code;
 import com.nimbusds.jwt.JWT;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.IdentityProvider;
@@ -10,26 +15,30 @@ import io.carillon.auth.AuthException;
 import io.carillon.auth.Claims;
 import io.carillon.auth.Proof;
 import io.carillon.auth.jwt.ClientSecret;
+import io.carillon.auth.jwt.TokenPolicy;
 import io.carillon.auth.jwt.TokenVerifier;
 import io.carillon.auth.jwt.Verdict;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.loop.AnyThread;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns the provider's claims into callers of the admin API. */
 @AnyThread
 public final class AdminProvider implements IdentityProvider, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
+
     /** Keeps the provider's names apart from local users and tokens in the audit log. */
     private static final String PREFIX = "sso:";
 
@@ -40,6 +49,7 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
 
     private final OidcConfig config;
     private final TokenVerifier tokens;
+    private final TokenPolicy policy;
     private final Predicate<String> lockedOut;
     private final InstantSource clock;
     private final Optional<CodeFlow> flow;
@@ -56,6 +66,7 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         }
         this.config = config;
         this.tokens = tokens;
+        this.policy = new TokenPolicy(config.tokens().requirements());
         this.lockedOut = lockedOut;
         this.clock = clock;
         this.flow =
@@ -81,7 +92,16 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
                         .getExpirationTime()
                         .toInstant()
                         .plusSeconds(config.tokens().clockSkewSeconds());
-        return Optional.of(caller(valid, expiry, address));
+        try {
+            return Optional.of(
+                    caller(
+                            policy.checkAccessToken(valid, null),
+                            valid.signature(),
+                            expiry,
+                            address));
+        } catch (AuthException e) {
+            throw rejected("its token is not accepted: " + e.getMessage());
+        }
     }
 
     @Override
@@ -105,36 +125,62 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
             throw unavailable("too many sign-ons are in progress");
         }
         try {
-            Verdict.Valid valid = require(flow.orElseThrow().finish(code, verifier));
-            Duration lifetime = config.console().orElseThrow().sessionLifetime();
-
-            return new SignOn(caller(valid, clock.instant().plus(lifetime), address), lifetime);
-
+            return signOn(
+                    new ProviderSession(
+                            flow.orElseThrow(), config, clock, code, new CodeVerifier(verifier)),
+                    address);
+        } catch (IllegalArgumentException _) {
+            throw rejected("the authorization code or its verifier is malformed");
+        } catch (AuthException | CompletionException e) {
+            LOG.error("single sign-on failed: {}", AuthException.describe(e));
+            throw unavailable("the identity provider is unavailable");
         } finally {
             signOns.release();
         }
     }
 
-    private Caller caller(Verdict.Valid token, Instant expiry, String address) throws Refused {
-        Claims claims = new Claims(token.claims().getClaims());
+    private SignOn signOn(ProviderSession session, String address) throws Refused {
+        OidcConfig.Console console = config.console().orElseThrow();
+        Instant expiry = clock.instant().plus(console.sessionLifetime());
+        Caller person = person(session.claims(), expiry, address);
+        Caller.Credentials credentials =
+                console.recheckInterval().isZero()
+                        ? person.credentials()
+                        : new RecheckedSession(
+                                session,
+                                claims -> person(claims, expiry, address).credentials(),
+                                console.recheckInterval(),
+                                clock);
+        return new SignOn(
+                new Caller(person.name(), person.role(), address, credentials)
+                        .withAliases(person.aliases()),
+                console.sessionLifetime());
+    }
+
+    private Caller person(Map<String, Object> claims, Instant expiry, String address)
+            throws Refused {
         try {
-            List<String> names = names(claims);
-            String name = PREFIX + names.getFirst();
-            Role role = role(claims, name);
-            Proof signature = token.signature();
-            Caller.Credentials credentials =
-                    () -> {
-                        requireCurrent(names, signature, expiry);
-                        return role;
-                    };
-            return new Caller(name, credentials.currentRole(), address, credentials)
-                    .withAliases(names.stream().skip(1).map(PREFIX::concat).toList());
+            return caller(policy.checkClaims(claims), Proof.LASTING, expiry, address);
         } catch (AuthException e) {
             throw rejected("its token is not accepted: " + e.getMessage());
         }
     }
 
-    /** All names of the person; a ban of any of them applies. */
+    private Caller caller(Claims claims, Proof signature, Instant expiry, String address)
+            throws AuthException, Refused {
+        List<String> names = names(claims);
+        String name = PREFIX + names.getFirst();
+        Role role = role(claims, name);
+        Caller.Credentials credentials =
+                () -> {
+                    requireCurrent(names, signature, expiry);
+                    return role;
+                };
+        return new Caller(name, credentials.currentRole(), address, credentials)
+                .withAliases(names.stream().skip(1).map(PREFIX::concat).toList());
+    }
+
+    /** All names of the person; a ban of any of them applies. The first is verified. */
     private List<String> names(Claims claims) throws Refused {
         List<String> names =
                 Stream.concat(config.userClaims().stream(), Stream.of("sub"))
@@ -143,16 +189,15 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         if (names.isEmpty()) {
             throw rejected("its token has none of the claims " + config.userClaims());
         }
-        return names;
+        Stream<String> unverified =
+                config.userClaims().stream()
+                        .flatMap(claim -> claims.unverifiedText(claim).stream());
+        return Stream.concat(names.stream(), unverified).distinct().toList();
     }
 
     private Role role(Claims claims, String name) throws AuthException, Refused {
         String claim = config.rolesClaim();
-        // Only scopes are separated by spaces: the group "former admins" is not "admins".
-        Optional<String> single =
-                Set.of("scope", "scp").contains(claim) ? Optional.empty() : claims.textIfAny(claim);
-        Set<String> values = single.isPresent() ? Set.of(single.get()) : claims.words(claim);
-        return values.stream()
+        return claims.names(claim, config.rolesSeparator()).stream()
                 .flatMap(value -> Role.of(config.roles().getOrDefault(value, "")).stream())
                 .max(Comparator.naturalOrder())
                 .orElseThrow(
@@ -179,26 +224,6 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         if (ended != null) {
             throw rejected(ended);
         }
-    }
-
-    private static Verdict.Valid require(Verdict verdict) throws Refused {
-        return switch (verdict) {
-            case Verdict.Valid valid -> valid;
-            case Verdict.Invalid(String cause) -> throw rejected(cause);
-            case Verdict.Unavailable(String cause) -> throw unavailable(cause);
-        };
-    }
-
-    private static Refused rejected(String cause) {
-        return new Refused(
-                Code.UNAUTHENTICATED,
-                "the login is rejected: " + cause + "; sign in again or request a new token");
-    }
-
-    private static Refused unavailable(String cause) {
-        return new Refused(
-                Code.UNAVAILABLE,
-                "the login cannot be checked: " + cause + "; try again, or use a local token");
     }
 
     @Override

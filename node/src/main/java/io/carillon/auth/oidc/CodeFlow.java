@@ -2,12 +2,17 @@ package io.carillon.auth.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.BadJWTException;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
@@ -23,6 +28,7 @@ import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
@@ -32,14 +38,12 @@ import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenClaimsVerifier;
+import io.carillon.api.Refused;
 import io.carillon.api.access.IdentityProvider.Redirect;
 import io.carillon.auth.AuthException;
-import io.carillon.auth.Claims;
-import io.carillon.auth.Proof;
 import io.carillon.auth.jwt.ClientSecret;
 import io.carillon.auth.jwt.Discovery;
 import io.carillon.auth.jwt.TokenVerifier;
-import io.carillon.auth.jwt.Verdict;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.loop.AnyThread;
@@ -49,18 +53,21 @@ import java.net.http.HttpResponse;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The authorization code flow with PKCE. Keeps no state; blocks. Source: OpenID Connect Core, 3.1.
+ * The authorization code flow with PKCE. Keeps no state; blocks. Throws {@link Refused} for a
+ * rejection, and {@link AuthException} or {@link CompletionException} if the provider fails.
+ * Source: OpenID Connect Core, 3.1.
  */
 @AnyThread
 final class CodeFlow implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
+    private static final Set<String> TRANSIENT_ERRORS =
+            Set.of("server_error", "temporarily_unavailable");
 
     private final OidcConfig config;
     private final OidcConfig.Console console;
@@ -108,65 +115,77 @@ final class CodeFlow implements AutoCloseable {
         }
     }
 
-    Verdict finish(String code, String verifier) {
-        try {
-            return redeem(
-                    new AuthorizationCodeGrant(
-                            new AuthorizationCode(code),
-                            console.redirectUrl(),
-                            new CodeVerifier(verifier)));
-        } catch (IllegalArgumentException _) {
-            return new Verdict.Invalid("the authorization code or its verifier is malformed");
-        } catch (BadJWTException e) {
-            return new Verdict.Invalid("the ID token is not accepted: " + e.getMessage());
-        } catch (AuthException | ParseException | CompletionException e) {
-            LOG.error("single sign-on at {} failed: {}", service, AuthException.describe(e));
-            return new Verdict.Unavailable("the identity provider is unavailable");
-        }
-    }
-
-    private Verdict redeem(AuthorizationCodeGrant grant)
-            throws AuthException, ParseException, BadJWTException {
-        TokenResponse response =
-                OIDCTokenResponseParser.parse(send(tokenRequest(grant).build().toHTTPRequest()));
-        if (!(response instanceof OIDCTokenResponse success)) {
-            ErrorObject error = response.toErrorResponse().getErrorObject();
-            if (error.getCode() == null
-                    || error.getHTTPStatusCode() >= HTTPResponse.SC_SERVER_ERROR) {
-                throw new AuthException(
-                        "the token endpoint returned status " + error.getHTTPStatusCode());
-            }
-            return new Verdict.Invalid("the identity provider returned " + error.getCode());
-        }
-        OIDCTokens issued = success.getOIDCTokens();
+    /** Redeems an authorization code. The result has an ID token, which is not verified yet. */
+    OIDCTokens redeem(String code, CodeVerifier verifier) throws AuthException, Refused {
+        OIDCTokens issued =
+                request(
+                        new AuthorizationCodeGrant(
+                                new AuthorizationCode(code), console.redirectUrl(), verifier));
         if (issued.getIDToken() == null) {
             throw new AuthException("the token endpoint returned no ID token");
         }
-        Verdict verdict = tokens.verifySignature(issued.getIDToken()).join();
-        if (!(verdict instanceof Verdict.Valid(JWTClaimsSet claims, _))) {
-            return verdict;
-        }
-        new IDTokenClaimsVerifier(
-                        new Issuer(config.issuer().url()),
-                        client,
-                        nonce(grant.getCodeVerifier()),
-                        (int) config.tokens().clockSkewSeconds())
-                .verify(claims, null);
-        return new Verdict.Valid(
-                needsUserInfo(new Claims(claims.getClaims()))
-                        ? withUserInfo(claims, issued.getAccessToken())
-                        : claims,
-                Proof.LASTING);
+        return issued;
     }
 
-    private TokenRequest.Builder tokenRequest(AuthorizationCodeGrant grant) throws AuthException {
+    /** Source: OpenID Connect Core, 12. */
+    OIDCTokens refresh(RefreshToken token) throws AuthException, Refused {
+        return request(new RefreshTokenGrant(token));
+    }
+
+    private OIDCTokens request(AuthorizationGrant grant) throws AuthException, Refused {
+        TokenResponse response;
+        try {
+            response =
+                    OIDCTokenResponseParser.parse(
+                            send(tokenRequest(grant).build().toHTTPRequest()));
+        } catch (ParseException e) {
+            throw new AuthException("the token response is invalid: " + e.getMessage(), e);
+        }
+        if (response instanceof OIDCTokenResponse success) {
+            return success.getOIDCTokens();
+        }
+        ErrorObject error = response.toErrorResponse().getErrorObject();
+        if (error.getCode() == null
+                || RemoteService.isOutage(error.getHTTPStatusCode())
+                || TRANSIENT_ERRORS.contains(error.getCode())) {
+            throw new AuthException(
+                    "the token endpoint returned status " + error.getHTTPStatusCode());
+        }
+        throw LoginErrors.rejected("the identity provider returned " + error.getCode());
+    }
+
+    /** Verifies an ID token. One from a refresh has no verifier, and needs no nonce. */
+    JWTClaimsSet verify(JWT idToken, @Nullable CodeVerifier verifier) throws Refused {
+        JWTClaimsSet claims = LoginErrors.require(tokens.verifySignature(idToken).join()).claims();
+        try {
+            new IDTokenClaimsVerifier(
+                            new Issuer(config.issuer().url()),
+                            client,
+                            verifier == null ? null : nonce(verifier),
+                            (int) config.tokens().clockSkewSeconds())
+                    .verify(claims, null);
+            DefaultJWTClaimsVerifier<SecurityContext> validity =
+                    new DefaultJWTClaimsVerifier<>(null, null); // the SDK ignores nbf
+            validity.setMaxClockSkew((int) config.tokens().clockSkewSeconds());
+            validity.verify(claims, null);
+        } catch (BadJWTException e) {
+            throw LoginErrors.rejected("the ID token is not accepted: " + e.getMessage());
+        }
+        Object party = claims.getClaim("azp");
+        if (party != null && !party.equals(client.getValue())) {
+            throw LoginErrors.rejected("the ID token was issued to another client (azp)");
+        }
+        return claims;
+    }
+
+    private TokenRequest.Builder tokenRequest(AuthorizationGrant grant) throws AuthException {
         URI endpoint = discovery.endpoint("token_endpoint").join();
         if (config.clientSecretFile().isEmpty()) {
             return new TokenRequest.Builder(endpoint, client, grant);
         }
         Secret secret = new Secret(ClientSecret.read(config.clientSecretFile().get()));
         Set<String> methods =
-                discovery.document().join().words("token_endpoint_auth_methods_supported");
+                discovery.document().join().names("token_endpoint_auth_methods_supported");
         boolean onlyPost =
                 methods.contains("client_secret_post") && !methods.contains("client_secret_basic");
         return new TokenRequest.Builder(
@@ -177,36 +196,31 @@ final class CodeFlow implements AutoCloseable {
                 grant);
     }
 
-    /** Some providers leave names and groups out of the ID token. */
-    private boolean needsUserInfo(Claims claims) {
-        List<String> names =
-                config.userClaims().stream().filter(name -> !name.equals("sub")).toList();
-        boolean complete =
-                claims.has(config.rolesClaim())
-                        && (names.isEmpty() || names.stream().anyMatch(claims::has));
-        return !complete && discovery.document().join().has("userinfo_endpoint");
+    boolean hasUserInfo() {
+        return discovery.document().join().has("userinfo_endpoint");
     }
 
-    private JWTClaimsSet withUserInfo(JWTClaimsSet claims, AccessToken token)
-            throws AuthException, ParseException {
+    /** Empty if the provider rejects the token. */
+    Optional<Map<String, Object>> userInfo(AccessToken token, String subject) throws AuthException {
         HTTPResponse http =
                 send(
                         new UserInfoRequest(discovery.endpoint("userinfo_endpoint").join(), token)
                                 .toHTTPRequest());
-        http.ensureStatusCode(HTTPResponse.SC_OK);
-        UserInfo info = UserInfoResponse.parse(http).toSuccessResponse().getUserInfo();
-        if (info == null || !info.getSubject().getValue().equals(claims.getSubject())) {
-            throw new AuthException("the UserInfo response is not JSON for the ID token's subject");
+        if (http.getStatusCode() >= HTTPResponse.SC_BAD_REQUEST
+                && http.getStatusCode() <= HTTPResponse.SC_FORBIDDEN) {
+            return Optional.empty();
         }
-        JWTClaimsSet.Builder all = new JWTClaimsSet.Builder(info.toJWTClaimsSet());
-        claims.getClaims()
-                .forEach(
-                        (name, value) -> {
-                            if (value != null) {
-                                all.claim(name, value);
-                            }
-                        });
-        return all.build();
+        try {
+            http.ensureStatusCode(HTTPResponse.SC_OK);
+            UserInfo info = UserInfoResponse.parse(http).toSuccessResponse().getUserInfo();
+            if (info == null || !info.getSubject().getValue().equals(subject)) {
+                throw new AuthException(
+                        "the UserInfo response is not JSON for the ID token's subject");
+            }
+            return Optional.of(info.toJSONObject());
+        } catch (ParseException e) {
+            throw new AuthException("the UserInfo request failed: " + e.getMessage(), e);
+        }
     }
 
     /** The SDK's own transport bounds neither the size of a response nor its total time. */

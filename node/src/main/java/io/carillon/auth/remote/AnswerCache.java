@@ -41,6 +41,10 @@ public final class AnswerCache<T> {
                 : null;
     }
 
+    public synchronized void remove(String question) {
+        answers.remove(question);
+    }
+
     public synchronized void keep(String question, T answer) {
         if (ageNanosMax > 0) {
             // Anew, so that the order is that of age.

@@ -65,11 +65,11 @@ public final class RemoteService implements AutoCloseable {
     }
 
     /**
-     * Asks with a JSON document. Fails as {@link #get} does.
+     * Asks with a JSON document. Returns the response, whatever its status.
      *
      * @param headers names and values in turn
      */
-    public CompletableFuture<String> post(String json, String... headers) {
+    public CompletableFuture<HttpResponse<String>> post(String json, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(config.url())
                         .header("Accept", JSON)
@@ -77,11 +77,11 @@ public final class RemoteService implements AutoCloseable {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return send(request.POST(BodyPublishers.ofString(json)).build());
+        return exchange(request.POST(BodyPublishers.ofString(json)).build());
     }
 
     /** The response's body. Fails unless the status is 200. */
-    public CompletableFuture<String> send(HttpRequest request) {
+    private CompletableFuture<String> send(HttpRequest request) {
         return exchange(request).thenApply(RemoteService::body);
     }
 
@@ -103,12 +103,18 @@ public final class RemoteService implements AutoCloseable {
                         });
     }
 
-    private static String body(HttpResponse<String> answer) {
+    /** Throws {@link CompletionException} unless the status is 200. */
+    public static String body(HttpResponse<String> answer) {
         if (answer.statusCode() != OK) {
             throw new CompletionException(
                     new IOException(answer.uri() + " answered with " + answer.statusCode()));
         }
         return answer.body();
+    }
+
+    /** Whether a status reports on the service, and not on the request. */
+    public static boolean isOutage(int status) {
+        return status >= 500 || status == 408 || status == 429;
     }
 
     private static SSLContext trusting(Path authority) throws AuthException {

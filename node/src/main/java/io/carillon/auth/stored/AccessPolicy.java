@@ -132,6 +132,10 @@ public final class AccessPolicy implements StoredRules {
         return user != null && revoked.contains(user);
     }
 
+    public boolean isGroupDisabled(String name) {
+        return groups.getOrDefault(name, Group.NONE).denial() != null;
+    }
+
     public boolean deniesAnonymous() {
         return settings.denyAnonymous();
     }

@@ -17,12 +17,14 @@ import io.carillon.text.TextFile;
 import io.carillon.watch.Reloadable;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     private volatile String[] header;
     private volatile @Nullable String lastFailure;
     private final CallLimiter turns;
+    private final AnswerReader reader;
     private final AnswerCache<Answer> answers;
 
     /**
@@ -47,11 +50,16 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
      * @param failures who is held off, and not asked about
      * @throws AuthException if one of them is no good
      */
-    public WebhookCheck(WebhookConfig config, InstantSource clock, FailedAttempts failures)
+    public WebhookCheck(
+            WebhookConfig config,
+            InstantSource clock,
+            FailedAttempts failures,
+            Predicate<String> isRestrictedGroup)
             throws AuthException {
         this.config = config;
         this.clock = clock;
         this.failures = failures;
+        this.reader = new AnswerReader(config, isRestrictedGroup);
         this.header =
                 config.headerFile().isPresent() ? header(config.headerFile().get()) : new String[0];
         this.service = new RemoteService(config.service());
@@ -92,7 +100,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
         String hash = question.hash();
         Answer known = answers.find(hash);
         if (known != null && known.holds(clock.instant())) {
-            answer.accept(known.verdict(login));
+            answer.accept(known.verdict(login, clock.instant()));
             return;
         }
         LoginAttempt attempt = attempt(login);
@@ -105,10 +113,12 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                 () ->
                         service.post(question.json(), header)
                                 .whenCompleteAsync(
-                                        (text, failure) -> {
+                                        (response, failure) -> {
                                             turns.done();
                                             answer.accept(
-                                                    verdict(login, attempt, hash, text, failure));
+                                                    verdict(
+                                                            login, attempt, hash, response,
+                                                            failure));
                                         },
                                         Thread::startVirtualThread),
                 () -> answer.accept(silence("too many pending requests")));
@@ -127,13 +137,19 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
             Login login,
             LoginAttempt attempt,
             String hash,
-            @Nullable String text,
+            @Nullable HttpResponse<String> response,
             @Nullable Throwable failure) {
-        if (text == null) {
+        if (response == null) {
             return silence(failure == null ? "nothing" : AuthException.describe(failure));
         }
         try {
-            Answer answer = Answer.parse(text);
+            Answer answer = reader.read(response.statusCode(), response.body()).orElse(null);
+            if (answer == null) {
+                return silence(
+                        "it answered with "
+                                + response.statusCode()
+                                + "; expected 200 and a JSON object with a result");
+            }
             lastFailure = null;
             answers.keep(hash, answer);
             switch (answer.result()) {
@@ -141,9 +157,15 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                 case DENY -> failures.add(attempt);
                 case IGNORE -> {}
             }
-            return answer.verdict(login);
+            return answer.verdict(login, clock.instant());
         } catch (AuthException e) {
-            return silence(String.valueOf(e.getMessage()));
+            // Not an outage: with noAnswer: next, the client would escape its restrictions.
+            lastFailure = e.getMessage();
+            LOG.warn("invalid response from {}: {}", service, e.getMessage());
+            return Optional.of(
+                    new AuthResult.Refused(
+                            ReasonCode.SERVER_UNAVAILABLE,
+                            "the response of auth.http is invalid: " + e.getMessage()));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  *
  * @param discovered the service's URL is the issuer's, whose discovery document names the endpoint
  * @param cacheMillis 0 disables the cache
+ * @param outageCacheMillis how long an active token is remembered for an outage
  */
 public record IntrospectionConfig(
         RemoteConfig service,
@@ -26,6 +27,7 @@ public record IntrospectionConfig(
         Path clientSecretFile,
         int callsMax,
         long cacheMillis,
+        long outageCacheMillis,
         int cacheEntriesMax) {
     private static final String PREFIX = "auth.jwt.introspection.";
     static final ValueType<String> ID =
@@ -68,6 +70,13 @@ public record IntrospectionConfig(
                     "1m",
                     "How long a response is cached, and so how long a revoked token can still log in; off disables the cache");
 
+    static final Key<Long> OUTAGE_CACHE =
+            KEYS.of(
+                    PREFIX + "outageCache",
+                    Units.orWord("off", 0, Units.millis("1s", "1d")),
+                    "1d",
+                    "While the provider is down, how old a cached response for a client's unexpired token may be; off uses only cache");
+
     static final Key<Integer> CACHE_ENTRIES =
             KEYS.of(
                     PREFIX + "maxCacheEntries",
@@ -97,11 +106,17 @@ public record IntrospectionConfig(
                                         values.find(URL).isEmpty(),
                                         id,
                                         secret.get(),
+                                        values.get(CACHE) == 0 ? 0 : values.get(OUTAGE_CACHE),
                                         values));
     }
 
     static IntrospectionConfig of(
-            RemoteConfig service, boolean discovered, String clientId, Path secret, Values values) {
+            RemoteConfig service,
+            boolean discovered,
+            String clientId,
+            Path secret,
+            long outageCacheMillis,
+            Values values) {
         return new IntrospectionConfig(
                 service,
                 discovered,
@@ -109,6 +124,7 @@ public record IntrospectionConfig(
                 secret,
                 values.get(CALLS_MAX),
                 values.get(CACHE),
+                outageCacheMillis,
                 values.get(CACHE_ENTRIES));
     }
 }

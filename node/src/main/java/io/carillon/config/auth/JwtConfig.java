@@ -3,6 +3,7 @@ package io.carillon.config.auth;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Clients that show a token (JWT) as their password. Source: RFC 7519, RFC 8725.
@@ -23,11 +24,26 @@ public record JwtConfig(
         List<String> audiences,
         long clockSkewSeconds,
         Claims claims,
+        TokenRequirements requirements,
         boolean disconnectOnKeyWithdrawal,
         Optional<IntrospectionConfig> introspection) {
 
+    /** Issuers at which any account or workload can request a token for any audience. */
+    private static final Pattern OPEN_ISSUER =
+            Pattern.compile(
+                    "accounts\\.google\\.com|actions\\.githubusercontent\\.com|//gitlab\\.com"
+                            + "|kubernetes|//oidc\\.eks\\.|container\\.googleapis\\.com|aks\\.azure\\.com");
+
     /** What is allowed and probably not meant. */
     public List<String> warnings() {
+        if (!audiences.isEmpty()
+                && requirements.claims().isEmpty()
+                && issuer.filter(OPEN_ISSUER.asPredicate()).isPresent()) {
+            return List.of(
+                    "any account or workload of "
+                            + issuer.orElseThrow()
+                            + " can request a token for auth.jwt.audience: set auth.jwt.requiredClaims to accept only yours");
+        }
         return audiences.isEmpty()
                 ? List.of(
                         "auth.jwt.audience is not set: tokens issued for other services are also accepted")
@@ -60,6 +76,7 @@ public record JwtConfig(
             String userName,
             Optional<String> clientId,
             Optional<String> groups,
+            Optional<NameSeparator> groupsSeparator,
             Optional<String> publish,
             Optional<String> subscribe) {}
 }

@@ -98,6 +98,13 @@ public final class JwtKeys {
                     "10m",
                     "JWKS refresh interval; an unknown key triggers an immediate refresh");
 
+    public static final Key<Boolean> READY_WITHOUT_KEYS =
+            KEYS.of(
+                    PREFIX + "readyWithoutKeys",
+                    Types.BOOLEAN,
+                    "false",
+                    "Report ready even before the issuer's keys are loaded, while tokens are rejected");
+
     static final Key<Boolean> DISCONNECT_ON_KEY_WITHDRAWAL =
             KEYS.of(
                     PREFIX + "disconnectOnKeyWithdrawal",
@@ -135,6 +142,9 @@ public final class JwtKeys {
                     "mqtt",
                     "Accepted audiences (aud claim); a token must match at least one");
 
+    private static final TokenRequirements.Keys REQUIREMENTS =
+            new TokenRequirements.Keys(KEYS, PREFIX);
+
     static final Key<Long> CLOCK_SKEW =
             KEYS.of(
                     PREFIX + "clockSkew",
@@ -158,6 +168,9 @@ public final class JwtKeys {
                     CLAIM,
                     "realm_access.roles",
                     "Claim that contains the user's groups; use dots for nested claims");
+
+    static final Key<NameSeparator> GROUPS_SEPARATOR =
+            NameSeparator.key(KEYS, PREFIX + "groupsSeparator");
 
     static final Key<String> PUBLISH_CLAIM =
             KEYS.optional(
@@ -209,8 +222,10 @@ public final class JwtKeys {
                                 values.get(USER_CLAIM),
                                 values.find(CLIENT_ID_CLAIM),
                                 values.find(GROUPS_CLAIM),
+                                values.find(GROUPS_SEPARATOR),
                                 values.find(PUBLISH_CLAIM),
                                 values.find(SUBSCRIBE_CLAIM)),
+                        REQUIREMENTS.read(values),
                         values.get(DISCONNECT_ON_KEY_WITHDRAWAL),
                         introspection));
     }

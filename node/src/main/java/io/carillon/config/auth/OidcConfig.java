@@ -34,11 +34,16 @@ public record OidcConfig(
         Optional<Path> clientSecretFile,
         List<String> userClaims,
         String rolesClaim,
+        Optional<NameSeparator> rolesSeparator,
         Map<String, String> roles,
         List<String> deviceAudiences) {
-    /** The console as a client of the provider. */
+    /** The console as a client of the provider. A zero interval disables rechecks. */
     public record Console(
-            String clientId, URI redirectUrl, List<String> scopes, Duration sessionLifetime) {}
+            String clientId,
+            URI redirectUrl,
+            List<String> scopes,
+            Duration sessionLifetime,
+            Duration recheckInterval) {}
 
     private static final String PREFIX = "admin.oidc.";
 
@@ -93,6 +98,13 @@ public record OidcConfig(
                     "8h",
                     "How long a console session lasts after single sign-on");
 
+    static final Key<Long> RECHECK_INTERVAL =
+            KEYS.of(
+                    PREFIX + "recheckInterval",
+                    Units.orWord("off", 0, Units.millis("1s", "1d")),
+                    "30s",
+                    "How often a console session in use is rechecked with the provider; off trusts it for sessionLifetime");
+
     static final Key<List<String>> AUDIENCE =
             KEYS.optional(
                     PREFIX + "audience",
@@ -131,6 +143,12 @@ public record OidcConfig(
                     "mqtt-admins=admin, support=read",
                     "Roles by claim value; the highest match applies, and no match means no access");
 
+    static final Key<NameSeparator> ROLES_SEPARATOR =
+            NameSeparator.key(KEYS, PREFIX + "rolesSeparator");
+
+    private static final TokenRequirements.Keys REQUIREMENTS =
+            new TokenRequirements.Keys(KEYS, PREFIX);
+
     /** Empty without an issuer. */
     public static Optional<OidcConfig> from(Values values, Problems problems) {
         check(values, problems);
@@ -145,6 +163,7 @@ public record OidcConfig(
                                         values.find(SECRET_FILE),
                                         values.get(USER_CLAIMS),
                                         values.get(ROLES_CLAIM),
+                                        values.find(ROLES_SEPARATOR),
                                         roles(values),
                                         deviceAudiences(issuer.url(), values, problems)));
     }
@@ -179,7 +198,7 @@ public record OidcConfig(
                                                 .map(
                                                         secret ->
                                                                 IntrospectionConfig.of(
-                                                                        issuer, true, id, secret,
+                                                                        issuer, true, id, secret, 0,
                                                                         values)));
         return new JwtConfig(
                 Optional.of(
@@ -195,13 +214,16 @@ public record OidcConfig(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
+                REQUIREMENTS.read(values),
                 true,
                 introspection);
     }
 
     private static Optional<Console> console(Values values) {
         Duration lifetime = Duration.ofMillis(values.get(SESSION_LIFETIME));
+        Duration recheck = Duration.ofMillis(values.get(RECHECK_INTERVAL));
         return values.find(CLIENT_ID)
                 .flatMap(
                         id ->
@@ -212,7 +234,8 @@ public record OidcConfig(
                                                                 id,
                                                                 url,
                                                                 values.get(SCOPES),
-                                                                lifetime)));
+                                                                lifetime,
+                                                                recheck)));
     }
 
     /** Splits at the last equals sign, because LDAP group names contain some. */

@@ -26,7 +26,17 @@ public record WebhookConfig(
         int callsMax,
         long cacheMillis,
         int cacheEntriesMax,
-        Silence silence) {
+        Silence silence,
+        AllTopicsIf allTopicsIf,
+        Optional<NameSeparator> groupsSeparator,
+        List<String> ignoredFields) {
+
+    /** When a response without a list of topics leaves them unrestricted. */
+    public enum AllTopicsIf {
+        ABSENT,
+        ABSENT_OR_NULL,
+        NEVER
+    }
 
     /** The policy for clients while the service gives no answer. */
     public enum Silence {
@@ -94,6 +104,23 @@ public record WebhookConfig(
                     "deny",
                     "If the webhook is unavailable: deny, or next (treat the client as unrecognized)");
 
+    static final Key<AllTopicsIf> ALL_TOPICS_IF =
+            KEYS.of(
+                    "auth.http.allTopicsIf",
+                    Types.choice(AllTopicsIf.class),
+                    "absent",
+                    "When publish or subscribe in a response leaves topics unrestricted: absent, absent-or-null or never");
+
+    static final Key<NameSeparator> GROUPS_SEPARATOR =
+            NameSeparator.key(KEYS, "auth.http.groupsSeparator");
+
+    static final Key<List<String>> IGNORED_FIELDS =
+            KEYS.optional(
+                    "auth.http.ignoredFields",
+                    Types.list(JwtKeys.CLAIM),
+                    "acl",
+                    "Response fields to treat as absent, so that their restrictions are not enforced");
+
     /** Empty without a URL. */
     static Optional<WebhookConfig> from(Values values, Problems problems) {
         for (Key<Path> key : List.of(CA, HEADER_FILE)) {
@@ -108,6 +135,9 @@ public record WebhookConfig(
                                         values.get(CALLS_MAX),
                                         values.get(CACHE),
                                         values.get(CACHE_ENTRIES),
-                                        values.get(SILENCE)));
+                                        values.get(SILENCE),
+                                        values.get(ALL_TOPICS_IF),
+                                        values.find(GROUPS_SEPARATOR),
+                                        values.find(IGNORED_FIELDS).orElse(List.of())));
     }
 }

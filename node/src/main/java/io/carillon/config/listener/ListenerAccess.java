@@ -4,6 +4,7 @@ import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
@@ -11,10 +12,12 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** A listener's own authentication and authorization. An empty value inherits the global key. */
 public record ListenerAccess(
+        Optional<List<LoginMethod>> methods,
         Optional<AnonymousPolicy> allowAnonymous,
         Optional<Path> passwordFile,
         Optional<CertificateName> certificateUserName,
@@ -30,6 +33,7 @@ public record ListenerAccess(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     false,
                     false,
                     false,
@@ -37,6 +41,13 @@ public record ListenerAccess(
                     false);
 
     public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<List<LoginMethod>> METHODS =
+            KEYS.optional(
+                    "listeners.*.auth.methods",
+                    Types.list(Types.choice(LoginMethod.class)),
+                    "certificate, password",
+                    "The only login methods of this listener: certificate, jwt, password, webhook, introspection. Its allowAnonymous then defaults to false");
 
     static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
             KEYS.optional(
@@ -102,8 +113,11 @@ public record ListenerAccess(
                     "Apply stored allow rules in addition to this listener's own acl.file; stored deny rules always apply");
 
     static ListenerAccess from(Values values, String name, Problems problems) {
+        Optional<List<LoginMethod>> methods = values.find(METHODS, METHODS.path(name));
         return new ListenerAccess(
-                values.find(ALLOW_ANONYMOUS, ALLOW_ANONYMOUS.path(name)),
+                methods,
+                values.find(ALLOW_ANONYMOUS, ALLOW_ANONYMOUS.path(name))
+                        .or(() -> methods.map(_ -> AnonymousPolicy.FALSE)),
                 values.file(PASSWORD_FILE, PASSWORD_FILE.path(name), problems),
                 values.find(CERTIFICATE_USER_NAME, CERTIFICATE_USER_NAME.path(name)),
                 values.find(USER_NAME_AS_CLIENT_ID, USER_NAME_AS_CLIENT_ID.path(name)),
@@ -114,9 +128,12 @@ public record ListenerAccess(
                 values.find(STORED_ALLOW_RULES, STORED_ALLOW_RULES.path(name)).orElse(false));
     }
 
-    /** Its own password file always applies. */
+    public boolean offers(LoginMethod method) {
+        return methods.isEmpty() || methods.get().contains(method);
+    }
+
     public boolean checksPasswords() {
-        return !ignorePasswords || passwordFile.isPresent();
+        return offers(LoginMethod.PASSWORD) && (!ignorePasswords || passwordFile.isPresent());
     }
 
     /** The effective authentication settings at this listener. */
@@ -127,14 +144,17 @@ public record ListenerAccess(
                 global.takeover(),
                 global.failuresMax(),
                 new CertificateConfig(
-                        certificateUserName.orElse(global.certificate().userName()),
+                        offers(LoginMethod.CERTIFICATE)
+                                ? certificateUserName.orElse(global.certificate().userName())
+                                : CertificateName.NONE,
                         global.certificate().clientId()),
                 passwordFile
                         .map(PasswordConfig::new)
                         .or(global::passwords)
                         .filter(_ -> checksPasswords()),
-                global.jwt(),
-                global.webhook());
+                global.jwt()
+                        .filter(_ -> offers(LoginMethod.JWT) || offers(LoginMethod.INTROSPECTION)),
+                global.webhook().filter(_ -> offers(LoginMethod.WEBHOOK)));
     }
 
     /** True if clients can connect here whatever the global settings are. */

@@ -124,6 +124,27 @@ final class AdminProviderTest extends AccessFixture {
     }
 
     @Test
+    void aTokenIsIssuedOnlyIfTheProviderConfirmsTheSession() throws Exception {
+        for (boolean refresh : List.of(true, false)) {
+            provider.issuesRefreshTokens = refresh;
+            String session = signOn(provider::sign).json().get("token").getAsString();
+            String bearer = "Authorization: Bearer " + session;
+            issue("first-" + refresh, session);
+            provider.down = true;
+            node.send("PUT tokens/late", "{role: admin}", bearer)
+                    .assertProblem(503, "cannot confirm");
+            assertEquals(200, caller(session).status());
+            provider.down = false;
+            issue("second-" + refresh, session);
+            provider.disabled = true;
+            node.send("PUT tokens/late", "{role: admin}", bearer)
+                    .assertProblem(401, "log in again");
+            provider.disabled = false;
+            assertEquals(401, caller(session).status());
+        }
+    }
+
+    @Test
     void aNullClaimInTheIdTokenIsTakenFromUserInfo() throws Exception {
         JsonObject session =
                 signOn(id -> provider.sign(id.claim("groups", null).serializeNullClaims(true)))

@@ -68,13 +68,13 @@ final class AlertDrillsIT extends AccessFixture {
             String token = provider.sign(provider.claims("ann"));
             drill.until("identity_provider_keys_age_seconds", age -> age > 0)
                     .repeat(30, () -> assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token)))
-                    .fired(24, "LoginsFailing", "IdentityProviderDown")
+                    .fired(24, "LoginsFailing", "IdentityProviderDown", "NodeNotReady")
                     .verify(folder);
             drill.evaluatedEvery(10)
                     .hold(12 * 60)
-                    .fired(20, "IdentityProviderDown", "SigningKeysExpiring");
+                    .fired(20, "IdentityProviderDown", "SigningKeysExpiring", "NodeNotReady");
             provider.down = false;
-            drill.until("identity_provider_up", up -> up == 1)
+            drill.until("ready", ready -> ready == 1)
                     .repeat(3, () -> assertEquals(ReasonCode.SUCCESS, login("", token)))
                     .quiet(3)
                     .verify(folder);

@@ -16,8 +16,11 @@ import io.carillon.testing.TokenIssuer;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -179,6 +182,78 @@ final class DeviceTokenTest extends AccessFixture {
                             "carillon_identity_provider_up{node=\"test\",provider=\"clients\"} 0"));
             assertTrue(page.contains("carillon_identity_provider_keys_age_seconds{"));
         }
+    }
+
+    @Test
+    void aRestartDuringAnOutageUsesSavedKeysOrIsNotReady() throws Exception {
+        startWith();
+        String withdrawn = token("ann");
+        assertEquals(ReasonCode.SUCCESS, login("", withdrawn));
+        assertEquals(
+                ReasonCode.BAD_USER_NAME_OR_PASSWORD,
+                login("", TokenIssuer.es256("bad").token("bob")));
+        provider.signer = TokenIssuer.es256("first"); // a new key under the same ID
+        assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
+
+        provider.down = true;
+        start("auth.jwt.issuer=" + provider.url());
+        assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("", withdrawn));
+        await().until(() -> readiness() == 200);
+
+        start("auth.jwt.issuer=" + provider.url() + "/other");
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token("ann")));
+        assertEquals(503, readiness());
+        start("auth.jwt.issuer=" + provider.url() + "/other", "auth.jwt.readyWithoutKeys=true");
+        await().until(() -> readiness() == 200);
+    }
+
+    private int readiness() throws IOException {
+        URI url =
+                URI.create(
+                        "http://127.0.0.1:"
+                                + node.broker().httpAddress().orElseThrow().getPort()
+                                + "/health/ready");
+        return ((HttpURLConnection) url.toURL().openConnection()).getResponseCode();
+    }
+
+    @Test
+    void groupsInOneStringDoNotEscapeADenyRule() throws Exception {
+        Path acl =
+                Files.writeString(
+                        folder.resolve("acl.yaml"),
+                        "rules: [{deny: all, group: guests, topics: [a]}, {allow: all, topics: ['#']}]");
+        startWith("auth.jwt.groupsClaim=groups", "acl.file=" + acl);
+        ok("PUT groups/blocked", "{'rules':[{'deny':'all','topics':['a']}]}");
+        ok("PUT groups/retired", "{'disabled':true}");
+        for (String groups :
+                List.of("staff blocked", "staff,retired", "guests staff", "night staff")) {
+            assertEquals(
+                    groups.equals("night staff")
+                            ? ReasonCode.SUCCESS
+                            : ReasonCode.BAD_USER_NAME_OR_PASSWORD,
+                    login("", provider.sign(provider.claims("ann").claim("groups", groups))),
+                    groups);
+        }
+    }
+
+    @Test
+    void aListenerOffersOnlyItsMethods() throws Exception {
+        startWith(
+                "auth.allowAnonymous=true",
+                "listeners.tcp.auth.methods=password",
+                "listeners.apps.type=mqtt",
+                "listeners.apps.bind=127.0.0.1:0",
+                "listeners.apps.auth.methods=jwt");
+        String secret = device("pump");
+        InetSocketAddress apps = node.broker().address("apps");
+        assertEquals(ReasonCode.SUCCESS, login("pump", secret));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("ann", token("ann")));
+        try (UserClient ann = new UserClient(mqtt(), "ann", token("ann"), 0)) {
+            assertEquals(ReasonCode.BAD_AUTHENTICATION_METHOD, ann.answer());
+        }
+        assertEquals(ReasonCode.SUCCESS, UserClient.login(apps, "ann", token("ann")));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, UserClient.login(apps, "pump", secret));
     }
 
     @Test

@@ -21,6 +21,14 @@ final class FakeProvider implements AutoCloseable {
     volatile TokenIssuer signer = TokenIssuer.es256("first");
     volatile String idToken = "";
     volatile boolean down;
+    volatile boolean disabled;
+    volatile String userInfo = "{'sub':'id-7','groups':['cn=support']}";
+    volatile int accessSeconds = 3_600;
+
+    /** Each is valid once. */
+    volatile boolean issuesRefreshTokens;
+
+    private int refreshToken;
     private final HttpServer server;
 
     FakeProvider() throws IOException {
@@ -42,16 +50,18 @@ final class FakeProvider implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        int status = down ? 503 : 200;
+
         String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+        boolean rejected =
+                form.contains("refresh_token=")
+                        ? disabled || !form.contains("refresh_token=r" + refreshToken)
+                        : disabled && exchange.getRequestURI().getPath().equals("/userinfo");
+        int status = down ? 503 : rejected ? 400 : 200;
         String json =
                 switch (exchange.getRequestURI().getPath()) {
                     case "/keys" -> TokenIssuer.keySet(signer);
-                    case "/userinfo" -> "{'sub':'id-7','groups':['cn=support']}";
-                    case "/token" ->
-                            "{'access_token':'a','token_type':'Bearer','id_token':'"
-                                    + idToken
-                                    + "'}";
+                    case "/userinfo" -> userInfo;
+                    case "/token" -> status == 200 ? tokens() : "{'error':'invalid_grant'}";
                     case "/introspect" -> {
                         String token = form.replaceFirst(".*token=", "");
                         introspected.add(token);
@@ -68,6 +78,12 @@ final class FakeProvider implements AutoCloseable {
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
+    }
+
+    private String tokens() {
+        String refresh = issuesRefreshTokens ? ",'refresh_token':'r" + ++refreshToken + "'" : "";
+        return "{'access_token':'a','token_type':'Bearer','expires_in':%d,'id_token':'%s'%s}"
+                .formatted(accessSeconds, idToken, refresh);
     }
 
     @Override

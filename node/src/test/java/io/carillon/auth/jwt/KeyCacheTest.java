@@ -3,6 +3,7 @@ package io.carillon.auth.jwt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import io.carillon.auth.AuthException;
@@ -63,7 +64,7 @@ final class KeyCacheTest {
     @Test
     void allWaitForOneRead() {
         var one = cache.reload();
-        var two = cache.renewed();
+        var two = cache.renewed("first", first::equals);
         assertEquals(1, reads.size());
         assertFalse(one.isDone());
         reads.getFirst().complete(first);
@@ -94,15 +95,54 @@ final class KeyCacheTest {
     }
 
     @Test
-    void aMissingKeyIsLookedForAtOnceButNotAgainAndAgain() {
+    void aBadKeyIdIsNotLookedForAgainAndDoesNotHideARotation() {
         holdsFirst();
-        var renewed = cache.renewed();
-        reads.get(1).complete(second);
-        assertSame(second, renewed.join());
-        assertSame(second, cache.renewed().join());
+        var bad = cache.renewed("bad", _ -> false);
+        reads.get(1).complete(first);
+        assertSame(first, bad.join());
+        assertTrue(cache.renewed("bad", _ -> false).isDone());
+
+        var rotated = cache.renewed("second", second::equals);
+        for (int i = 0; i < 100; i++) {
+            assertFalse(cache.renewed("bad-" + i, _ -> false).isDone());
+        }
         assertEquals(2, reads.size());
+        cache.tick();
+        reads.get(2).complete(second);
+        assertSame(second, rotated.getNow(null));
+        cache.tick();
+        assertEquals(3, reads.size());
         now += KeyCache.PAUSE_NANOS;
-        assertFalse(cache.renewed().isDone());
+        assertFalse(cache.renewed("bad", _ -> false).isDone());
+    }
+
+    @Test
+    void aReadThatBeganBeforeARotationIsRepeated() {
+        cache.tick();
+        var rotated = cache.renewed("second", second::equals);
+        reads.get(0).complete(first);
+        reads.get(1).complete(second);
+        assertSame(second, rotated.getNow(null));
+    }
+
+    @Test
+    void savedKeysServeOnlyDuringAnOutageAndKeepTheirAge() {
+        cache.fallBackTo(new KeyCache.Saved(first, Duration.ofHours(23)));
+        assertSame(TrustedKeys.NONE, cache.current());
+        assertFalse(cache.loaded().isDone());
+        assertSame(first, failing());
+        assertTrue(cache.loaded().isDone());
+        now += TimeUnit.HOURS.toNanos(1);
+        assertSame(TrustedKeys.NONE, failing());
+    }
+
+    @Test
+    void anEmptyKeySetAlsoWithdrawsSavedKeys() {
+        cache.fallBackTo(new KeyCache.Saved(first, Duration.ZERO));
+        cache.tick();
+        reads.getLast().complete(TrustedKeys.NONE);
+        now += KeyCache.PAUSE_NANOS;
+        assertSame(TrustedKeys.NONE, failing());
     }
 
     @Test
@@ -110,7 +150,7 @@ final class KeyCacheTest {
         holdsFirst();
         now += REFRESH_NANOS;
         assertSame(first, failing());
-        assertSame(first, cache.renewed().join()); // no second try just now
+        assertSame(first, cache.renewed("second", second::equals).join()); // no second try just now
         assertEquals(2, reads.size());
         now += TimeUnit.DAYS.toNanos(1);
         assertSame(TrustedKeys.NONE, failing());

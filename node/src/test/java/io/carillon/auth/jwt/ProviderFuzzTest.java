@@ -62,7 +62,7 @@ final class ProviderFuzzTest {
         } catch (AuthException | ParseException _) {
             return;
         }
-        if (verdict instanceof Verdict.Valid(var claims, _)) {
+        if (verdict instanceof Verdict.Valid(var claims, _, _)) {
             assertEquals(true, claims.getClaim("active"));
             assertNotNull(claims.getExpirationTime());
         }

@@ -21,6 +21,7 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.Logins;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.config.auth.JwtConfig.PublicKeys;
+import io.carillon.config.auth.TokenRequirements;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.testing.TokenIssuer;
@@ -89,12 +90,17 @@ final class TokenCheckTest {
                                 "sub",
                                 Optional.of("client_id"),
                                 Optional.of("realm.roles"),
+                                Optional.empty(),
                                 Optional.of("https://example.org/publish"),
                                 Optional.empty()),
+                        new TokenRequirements(
+                                "auth.jwt.", Map.of(), List.of(), List.of(), List.of()),
                         false,
                         Optional.empty()),
                 InstantSource.system(),
                 new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
+                Optional.empty(),
+                _ -> false,
                 () -> {});
     }
 

@@ -12,6 +12,7 @@ import io.carillon.auth.AuthResult;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Logins;
 import io.carillon.config.auth.JwtConfig;
+import io.carillon.config.auth.TokenRequirements;
 import io.carillon.testing.TokenIssuer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +55,17 @@ class TokenFuzzTest {
                                             "sub",
                                             Optional.empty(),
                                             Optional.of("a.groups"),
+                                            Optional.empty(),
                                             Optional.of("publish"),
                                             Optional.of("subscribe")),
+                                    new TokenRequirements(
+                                            "auth.jwt.", Map.of(), List.of(), List.of(), List.of()),
                                     false,
                                     Optional.empty()),
                             InstantSource.system(),
                             new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
+                            Optional.empty(),
+                            _ -> false,
                             () -> {});
             Files.delete(secret);
             return check;

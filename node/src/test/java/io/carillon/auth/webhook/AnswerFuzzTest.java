@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever a service answers about a client: it says what becomes of it, or is no answer. */
 class AnswerFuzzTest {
+    private static final Answers ANSWERS = new Answers();
     private static final Login LOGIN = Logins.withPassword("c", "ann", "secret");
 
     static Stream<Arguments> answers() {
@@ -37,12 +38,12 @@ class AnswerFuzzTest {
     private static void read(String text) {
         Answer answer;
         try {
-            answer = Answer.parse(text);
+            answer = ANSWERS.parse(text);
         } catch (AuthException e) {
             assertNotNull(e.getMessage());
             return;
         }
         answer.holds(Instant.EPOCH);
-        assertNotNull(answer.verdict(LOGIN));
+        assertNotNull(answer.verdict(LOGIN, Instant.EPOCH));
     }
 }

@@ -24,12 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a service may answer, and how long that is remembered. */
 final class AnswerTest {
+    private static final Answers ANSWERS = new Answers();
     private final Login login = Logins.withPassword("c", "ann", "secret");
 
     @Test
     void itMaySayMoreThanYes() throws AuthException {
         Answer answer =
-                Answer.parse(
+                ANSWERS.parse(
                         "{\"result\":\"allow\",\"userName\":\"anna\",\"groups\":[\"a\"],"
                                 + "\"publish\":[\"a/#\"],\"expiresAt\":1800000000}");
         Grant grant =
@@ -40,26 +41,67 @@ final class AnswerTest {
                         Instant.ofEpochSecond(1_800_000_000));
         assertEquals(
                 Optional.of(new AuthResult.Accepted(Identity.of("anna", login, grant))),
-                answer.verdict(login));
+                answer.verdict(login, Instant.EPOCH));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"absent, true, false", "absent-or-null, true, true", "never, false, false"})
+    void nullAllowsNoTopicUnlessConfigured(String setting, boolean absent, boolean ofNull)
+            throws AuthException {
+        Grant grant =
+                new Answers("auth.http.allTopicsIf=" + setting)
+                        .parse("{\"result\":\"allow\",\"publish\":null}")
+                        .grant();
+        assertEquals(ofNull ? null : List.of(), grant.publish());
+        assertEquals(absent ? null : List.of(), grant.subscribe());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"acl", "expire_at", "expires_at", "Publish"})
+    void anUnsupportedRestrictionRejectsUnlessItIsIgnored(String field) {
+        String json = "{\"result\":\"allow\",\"" + field + "\":1}";
+        String message = assertThrows(AuthException.class, () -> ANSWERS.parse(json)).getMessage();
+        assertTrue(message.contains("add " + field + " to auth.http.ignoredFields"), message);
+        assertTrue(
+                new Answers("auth.http.ignoredFields=" + field).identity(json, login).isPresent());
+    }
+
+    @Test
+    void aDenialNeedsNeitherValidFieldsNorStatus200() throws AuthException {
+        assertEquals(
+                Answer.Result.DENY,
+                ANSWERS.read(403, "{\"result\":\"deny\",\"userName\":\"\"}")
+                        .orElseThrow()
+                        .result());
+        assertEquals(Optional.empty(), ANSWERS.read(403, "{\"result\":\"allow\"}"));
+    }
+
+    @Test
+    void anExpiredAnswerRejects() {
+        assertEquals(
+                Optional.empty(),
+                ANSWERS.identity("{\"result\":\"allow\",\"expiresAt\":1}", login));
     }
 
     @Test
     void itMayNotKnowTheClient() throws AuthException {
-        assertEquals(Optional.empty(), Answer.parse("{\"result\":\"ignore\"}").verdict(login));
+        assertEquals(
+                Optional.empty(),
+                ANSWERS.parse("{\"result\":\"ignore\"}").verdict(login, Instant.EPOCH));
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "<html>                                 | not a JSON object",
-                "{}                                     | not allow, deny or ignore but null",
+                "<html>                                 | no result",
+                "{}                                     | no result",
                 "{\"result\":\"yes\"}                   | not allow, deny or ignore but yes",
                 "{\"result\":true}                      | result is not text",
                 "{\"result\":\"allow\",\"publish\":[1]} | publish contains a value that is not text"
             })
     void whatMakesNoSenseIsNoAnswer(String json, String cause) {
-        String message = assertThrows(AuthException.class, () -> Answer.parse(json)).getMessage();
+        String message = assertThrows(AuthException.class, () -> ANSWERS.parse(json)).getMessage();
         assertTrue(message.contains(cause), message);
     }
 
@@ -67,7 +109,7 @@ final class AnswerTest {
     void itIsRememberedForAWhileAndTheOldestGoesFirst() throws AuthException {
         long[] now = {0};
         AnswerCache<Answer> cache = new AnswerCache<>(100, 2, () -> now[0]);
-        Answer yes = Answer.parse("{\"result\":\"allow\"}");
+        Answer yes = ANSWERS.parse("{\"result\":\"allow\"}");
         cache.keep("a", yes);
         cache.keep("b", yes);
         cache.keep("a", yes);
