@@ -44,6 +44,9 @@ final class PendingCommits {
         }
 
         void durable() {
+            if (equals(waiting)) {
+                waiting = null; // or an idle shard would keep its last publishers and messages
+            }
             publicationsWaiting -= told.size();
             for (Placed each : placed) {
                 each.session().outbox().committed(each.seq());
