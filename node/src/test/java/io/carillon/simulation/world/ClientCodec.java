@@ -26,6 +26,10 @@ public final class ClientCodec {
         decoder.accepted(version, 0);
     }
 
+    public void allowTopicAliases(int maximum) {
+        decoder.accepted(encoder.version(), maximum);
+    }
+
     public byte[] encode(Packet packet) {
         ByteBuf bytes = HeapAllocator.UNTRACKED.buffer();
         encoder.encode(packet, bytes);

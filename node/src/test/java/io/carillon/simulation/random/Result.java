@@ -1,0 +1,36 @@
+package io.carillon.simulation.random;
+
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.Violation;
+import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Plan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The outcome of a run.
+ *
+ * @param hash of all that clients received, and when
+ * @param trace empty unless it was requested
+ */
+record Result(
+        Plan plan,
+        long hash,
+        long millis,
+        long acknowledged,
+        Map<Fault, Integer> faults,
+        Set<RareState> reached,
+        List<Violation> violations,
+        List<String> trace) {
+    /** The first violation that fails the run. */
+    Optional<Violation> failure(boolean strict) {
+        return violations.stream().filter(each -> strict || each.check().enforced).findFirst();
+    }
+
+    Optional<Violation> violationOf(Check check) {
+        return violations.stream().filter(each -> each.check() == check).findFirst();
+    }
+}

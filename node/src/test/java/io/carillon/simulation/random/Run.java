@@ -1,0 +1,281 @@
+package io.carillon.simulation.random;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.simulation.random.check.Baseline;
+import io.carillon.simulation.random.check.ConnectionCheck;
+import io.carillon.simulation.random.check.ErrorLog;
+import io.carillon.simulation.random.check.Probes;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Options;
+import io.carillon.simulation.random.fault.FaultInjector;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.random.workload.Churn;
+import io.carillon.simulation.random.workload.DiskBudget;
+import io.carillon.simulation.random.workload.Fleet;
+import io.carillon.simulation.random.workload.Jobs;
+import io.carillon.simulation.random.workload.LimitedQueues;
+import io.carillon.simulation.random.workload.Permissions;
+import io.carillon.simulation.random.workload.Presence;
+import io.carillon.simulation.random.workload.Publishers;
+import io.carillon.simulation.random.workload.Retained;
+import io.carillon.simulation.random.workload.SharedGroups;
+import io.carillon.simulation.random.workload.Sink;
+import io.carillon.simulation.random.workload.Streams;
+import io.carillon.simulation.random.workload.Subscribers;
+import io.carillon.simulation.random.workload.Wills;
+import io.carillon.simulation.random.workload.Workload;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One simulation: start, load and faults, recovery, checks and cleanup. */
+final class Run {
+    private static final long FAILOVER_MILLIS = 5_000;
+    private static final long RECOVERY_MILLIS = 90_000;
+
+    /** After a clock step or a restart, deadlines wait for up to five minutes. */
+    private static final long CLOCK_GRACE_MILLIS = 330_000;
+
+    private final RunContext run;
+    private final Plan plan;
+    private final Clients clients;
+    private final Probes probes;
+    private final FaultInjector faults;
+    private final List<Workload> workloads = new ArrayList<>();
+    private @Nullable Baseline baseline;
+
+    static Result of(Plan plan, boolean traced) {
+        RunContext run = new RunContext(plan, traced);
+        ErrorLog.watch(
+                run,
+                () -> {
+                    try {
+                        new Run(run).execute();
+                    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+                        run.findings.report(
+                                Check.ERROR, "the run ended at", run.now() + ErrorLog.describe(e));
+                    }
+                });
+        return new Result(
+                plan,
+                run.world.traced(),
+                run.now(),
+                run.messages.stream().filter(Published::isAcknowledged).count(),
+                run.injected,
+                run.findings.reached(),
+                run.findings.violations(),
+                run.trace.lines());
+    }
+
+    private Run(RunContext run) {
+        this.run = run;
+        plan = run.plan;
+        clients = new Clients(run);
+        probes = new Probes(run, clients);
+        Permissions permissions = new Permissions(run, clients);
+        faults = new FaultInjector(run, clients, permissions::toggle);
+        add(Feature.WILLS, () -> new Wills(run, clients));
+        workloads.addAll(
+                List.of(permissions, new Publishers(run, clients), new Subscribers(run, clients)));
+        add(Feature.CHURN, () -> new Churn(run, clients));
+        add(Feature.RETAINED, () -> new Retained(run, clients));
+        add(Feature.SHARED_GROUPS, () -> new SharedGroups(run, clients));
+        add(Feature.SMALL_QUEUES, () -> LimitedQueues.dropping(run, clients));
+        add(Feature.PROTECTED_QUEUES, () -> LimitedQueues.rejecting(run, clients));
+        add(Feature.WORK_QUEUE, () -> new Jobs(run, clients));
+        add(Feature.SINK, () -> new Sink(run));
+        add(Feature.STREAM, () -> new Streams(run, clients));
+        add(Feature.PRESENCE, () -> new Presence(run, clients));
+        add(Feature.BROADCASTS, () -> new Fleet(run, clients));
+        add(Feature.DISK_BUDGET, () -> new DiskBudget(run, clients));
+    }
+
+    private void add(Feature feature, Supplier<Workload> workload) {
+        if (plan.has(feature)) {
+            workloads.add(workload.get());
+        }
+    }
+
+    private void execute() {
+        List<Runnable> phases =
+                List.of(
+                        this::startNodes,
+                        this::startClients,
+                        this::timeFailover,
+                        this::injectFaults,
+                        this::serveWithoutMinority,
+                        this::recover,
+                        this::checkHistory,
+                        this::cleanUp);
+        for (Runnable phase : phases) {
+            if (!run.findings.hasFailed()) {
+                phase.run();
+            }
+        }
+    }
+
+    private void startNodes() {
+        run.trace.add(plan, run.settings);
+        IntStream.range(0, plan.nodes()).forEach(_ -> run.addNode());
+        run.every(1_000, () -> run.cluster.nodes().forEach(run.monitoring::scrape));
+        await("the nodes start", faults::isHealthy);
+    }
+
+    private void startClients() {
+        workloads.forEach(Workload::prepare);
+        baseline = new Baseline(run);
+        List<Client> observers =
+                clients.all().stream().filter(each -> each.options.undisturbed).toList();
+        observers.forEach(Client::goOnline);
+        run.world.passUntil(RECOVERY_MILLIS, () -> observers.stream().allMatch(Client::isServed));
+        clients.all().forEach(Client::goOnline);
+        await("clients subscribe", clients::areServed);
+        run.active = true;
+        workloads.forEach(Workload::start);
+        run.world.pass(1_000);
+    }
+
+    private void timeFailover() {
+        if (plan.has(Fault.TIMED_FAILOVER)) {
+            run.world.pass(ConnectionCheck.AFTERMATH_MILLIS);
+            List<String> unserved =
+                    probes.unserved(faults.failOne(FAILOVER_MILLIS + 500), FAILOVER_MILLIS);
+            if (!unserved.isEmpty()) {
+                run.findings.report(
+                        Check.P9_FAILOVER, "five seconds after one node failed:", unserved);
+            }
+        }
+    }
+
+    private void injectFaults() {
+        faults.start();
+        run.world.passUntil(1_000L * plan.seconds(), run.findings::hasFailed);
+        run.active = false;
+    }
+
+    private void serveWithoutMinority() {
+        List<SimNode> quorum =
+                plan.chance("minority stays down", 50) ? faults.repairQuorum() : List.of();
+        if (!quorum.isEmpty()) {
+            for (Client client : clients.all()) {
+                client.options.node = () -> run.any(quorum);
+                client.goOnline();
+            }
+            await(
+                    "a healthy quorum serves every client",
+                    () ->
+                            clients.areServed()
+                                    && clients.all().stream()
+                                            .allMatch(
+                                                    each ->
+                                                            quorum.contains(
+                                                                    each.connection().node)));
+            requireProbes(quorum);
+            clients.all().forEach(client -> client.options.node = null);
+            run.findings.reach(RareState.SERVED_WITHOUT_MINORITY);
+        }
+    }
+
+    private void recover() {
+        faults.repairAll();
+        clients.all().forEach(Client::goOnline);
+        await(
+                "the cluster recovers",
+                () ->
+                        faults.isHealthy()
+                                && run.timeline.isCalm(run.now() - 1_000, NEVER)
+                                && clients.areServed());
+        requireProbes(run.nodes);
+    }
+
+    private void checkHistory() {
+        workloads.forEach(Workload::finish);
+        eventually(
+                recoveryMillis(),
+                findings -> {
+                    if (!clients.areServed()) {
+                        findings.report(
+                                Check.LIVENESS, "clients do not stay served:", clients.waiting());
+                    }
+                    clients.all().forEach(client -> ConnectionCheck.check(run, findings, client));
+                    workloads.forEach(workload -> workload.check(findings));
+                });
+    }
+
+    private void cleanUp() {
+        if (!plan.has(Feature.CLEANUP)) {
+            return;
+        }
+        run.trace.add("cleanup begins");
+        workloads.forEach(Workload::cleanUp);
+        run.world.pass(15_000);
+        clients.all().forEach(client -> client.goOffline(Connection.End.DISCONNECT, NEVER));
+        run.world.pass(1_000);
+        for (Client client : clients.all()) {
+            if (client.options.expirySeconds == Options.PERSISTENT) {
+                run.await(() -> new SimOperator(run.anyReadyNode()).deleteSession(client.id));
+            }
+        }
+        eventually(RECOVERY_MILLIS, baseline::check);
+        run.findings.reach(RareState.BASELINE_REACHED);
+    }
+
+    /** Reports what a check still finds when the time is up. */
+    private void eventually(long millis, Consumer<Findings> check) {
+        long start = run.now();
+        Findings findings;
+        do {
+            run.world.pass(2_000 + (run.now() - start) / 3);
+            findings = new Findings();
+            check.accept(findings);
+        } while (findings.hasFailed() && run.now() < start + millis);
+        findings.violations().forEach(each -> run.findings.report(each.check(), each.text()));
+        findings.reached().forEach(run.findings::reach);
+    }
+
+    private long recoveryMillis() {
+        return RECOVERY_MILLIS
+                + (run.injected.containsKey(Fault.CLOCK_STEP) && plan.has(Feature.DELAYED)
+                        ? CLOCK_GRACE_MILLIS
+                        : 0);
+    }
+
+    private void requireProbes(List<SimNode> healthy) {
+        List<String> unserved =
+                run.findings.hasFailed() ? List.of() : probes.unserved(healthy, RECOVERY_MILLIS);
+        if (!unserved.isEmpty()) {
+            run.findings.report(Check.LIVENESS, "healthy nodes do not deliver:", unserved);
+        }
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        run.trace.add("waiting until", what);
+        if (!run.world.passUntil(recoveryMillis(), condition)) {
+            run.findings.report(
+                    Check.LIVENESS,
+                    "timed out before",
+                    what + ":",
+                    run.nodes.stream()
+                            .filter(node -> !node.isReady())
+                            .map(node -> node + ": " + node.obstacle())
+                            .toList(),
+                    clients.waiting());
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package io.carillon.simulation.random;
+
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Trace;
+import io.carillon.simulation.random.history.Violation;
+import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.random.plan.Plan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command behind {@code .ci/simulate}. */
+@Command(
+        name = ".ci/simulate",
+        sortOptions = false,
+        showDefaultValues = true,
+        description =
+                "Runs the broker under random configurations and faults, and checks its guarantees.")
+public final class Simulator implements Callable<Integer> {
+    @Option(names = "--minutes", description = "How long to run new seeds.")
+    double minutes = 10;
+
+    @Option(names = "--faults", description = "Stop earlier, after so many faults.")
+    @Nullable Long faultsMax;
+
+    @Option(names = "--failures", description = "Stop earlier, after so many failed runs.")
+    int failuresMax = 1;
+
+    @Option(
+            names = "--first-seed",
+            description = "Count up from this seed instead of a random one.")
+    @Nullable Long firstSeed;
+
+    @Option(names = "--threads", description = "Parallel runs.")
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    @Option(
+            names = "--with",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Run only seeds that draw these features and faults.")
+    List<String> required = List.of();
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Leave out all other features and faults; NONE leaves out all.")
+    @Nullable List<String> only;
+
+    @Option(names = "--strict", description = "Also fail on the checks of known defects.")
+    boolean strict;
+
+    @Option(
+            names = "--reduce",
+            paramLabel = "RUNS",
+            description = "Runs to spend on reducing a failure (100; in a replay 0).")
+    @Nullable Integer reduceRuns;
+
+    @Option(names = "--seed", split = ",", description = "Replay these seeds.")
+    List<Long> seeds = List.of();
+
+    @Option(names = "--schedule", description = "Another interleaving of the same configuration.")
+    int schedule;
+
+    @Option(names = "--seconds", description = "Simulated time with faults in each run.")
+    int seconds = Plan.SECONDS;
+
+    @Option(names = "--trace", description = "Print every event of a replay.")
+    boolean traced;
+
+    @Option(
+            names = "--save",
+            paramLabel = "DIRECTORY",
+            description = "Write the whole trace of each failed run there.")
+    @Nullable Path traceDirectory;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
+
+    private final AtomicLong failures = new AtomicLong();
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new Simulator()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() {
+        List<String> names =
+                Stream.of(Feature.values(), Fault.values())
+                        .flatMap(Stream::of)
+                        .map(Object::toString)
+                        .toList();
+        for (String name :
+                Stream.concat(required.stream(), Stream.ofNullable(only).flatMap(List::stream))
+                        .toList()) {
+            if (!names.contains(name) && !name.equals("NONE")) {
+                System.err.println(name + " is not a feature or fault; choose from " + names);
+                return 2;
+            }
+        }
+        if (threads < 1 || minutes <= 0 || failuresMax < 1 || seconds < 0) {
+            System.err.println("--threads, --minutes, --failures and --seconds must be positive");
+            return 2;
+        }
+        if (seeds.isEmpty()) {
+            search();
+        }
+        seeds.forEach(this::replay);
+        return failures.get() == 0 ? 0 : 1;
+    }
+
+    private void replay(long seed) {
+        Result result = Run.of(plan(seed), true);
+        if (traced) {
+            System.out.println(String.join("\n", result.trace()));
+        }
+        System.out.println("Seed " + seed + " has the trace hash " + result.hash());
+        report(result, Objects.requireNonNullElse(reduceRuns, 0));
+    }
+
+    private void search() {
+        AtomicLong next =
+                new AtomicLong(firstSeed != null ? firstSeed : new Random().nextLong(1L << 40));
+        System.out.println("First seed: " + next);
+        Summary summary = new Summary();
+        long cpuBefore = cpuMillis();
+        long deadline = System.nanoTime() + (long) (minutes * 60e9);
+        Runnable worker =
+                () -> {
+                    while (System.nanoTime() < deadline
+                            && failures.get() < failuresMax
+                            && (faultsMax == null || summary.faults() < faultsMax)) {
+                        Plan plan = plan(next.getAndIncrement());
+                        if (namesOf(plan).containsAll(required)) {
+                            Result result = Run.of(plan, traceDirectory != null);
+                            summary.add(result);
+                            report(result, Objects.requireNonNullElse(reduceRuns, 100));
+                        }
+                    }
+                };
+        Stream.generate(
+                        () ->
+                                CompletableFuture.runAsync(
+                                        worker, Thread.ofPlatform().daemon()::start))
+                .limit(threads)
+                .toList()
+                .forEach(CompletableFuture::join);
+        long cpuMillis = 1 + cpuMillis() - cpuBefore;
+        System.out.printf(
+                "%s%n%d CPU-seconds, %d faults per core-hour, %d failed runs%n",
+                summary,
+                cpuMillis / 1_000,
+                summary.faults() * 3_600_000 / cpuMillis,
+                failures.get());
+    }
+
+    private static long cpuMillis() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
+    }
+
+    private Plan plan(long seed) {
+        Plan plan = Plan.of(seed).withTiming(schedule, seconds);
+        return only == null
+                ? plan
+                : plan.without(
+                        plan.parts().stream().filter(part -> !only.contains(part.name())).toList());
+    }
+
+    private void report(Result result, int runs) {
+        result.failure(strict)
+                .ifPresent(
+                        violation -> {
+                            failures.incrementAndGet();
+                            save(result, violation);
+                            System.out.println(describe(result.plan(), violation, result.trace()));
+                            if (runs > 0) {
+                                Check check = violation.check();
+                                Result reduced =
+                                        Run.of(
+                                                Reducer.reduce(
+                                                        result.plan(),
+                                                        plan ->
+                                                                Run.of(plan, false)
+                                                                        .violationOf(check)
+                                                                        .isPresent(),
+                                                        runs),
+                                                true);
+                                System.out.println(
+                                        reduced.violationOf(check)
+                                                .map(
+                                                        same ->
+                                                                "Reduced: "
+                                                                        + describe(
+                                                                                reduced.plan(),
+                                                                                same,
+                                                                                reduced.trace()))
+                                                .orElse(
+                                                        "The replay passed, so the run is not deterministic."));
+                            }
+                        });
+    }
+
+    private void save(Result result, Violation violation) {
+        if (traceDirectory != null) {
+            try {
+                Files.writeString(
+                        Files.createDirectories(traceDirectory)
+                                .resolve(violation.check() + "-" + result.plan().seed() + ".txt"),
+                        describe(result.plan(), violation, List.of())
+                                + "\n"
+                                + String.join("\n", result.trace())
+                                + "\n");
+            } catch (IOException e) {
+                System.err.println("cannot save the trace in " + traceDirectory + ": " + e);
+            }
+        }
+    }
+
+    static String describe(Plan plan, Violation violation, List<String> trace) {
+        return "FAILED "
+                + violation
+                + "\n  Replay: .ci/simulate --seed "
+                + plan.seed()
+                + (plan.parts().equals(Plan.of(plan.seed()).parts())
+                        ? ""
+                        : " --only "
+                                + (plan.parts().isEmpty()
+                                        ? "NONE"
+                                        : String.join(",", namesOf(plan))))
+                + (plan.schedule() == 0 ? "" : " --schedule " + plan.schedule())
+                + (plan.seconds() == Plan.SECONDS ? "" : " --seconds " + plan.seconds())
+                + (violation.check().enforced ? "" : " --strict")
+                + Trace.about(violation, trace).stream()
+                        .map(line -> "\n    " + line)
+                        .collect(Collectors.joining());
+    }
+
+    private static List<String> namesOf(Plan plan) {
+        return plan.parts().stream().map(Enum::name).toList();
+    }
+}

@@ -1,0 +1,166 @@
+package io.carillon.simulation.random.check;
+
+import io.carillon.metrics.Metric;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.retain.RetainedMessages;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.store.EvictedKeys;
+import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.Space;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows, timers and memory of idle nodes, to which they must return once all is deleted. */
+public final class Baseline {
+    /** These keep counters, or deduplicate for up to a week. */
+    private static final List<Space> LASTING =
+            List.of(Spaces.COUNTERS, Spaces.ORIGINS, RetainedMessages.TOTALS);
+
+    private static final List<Metric> GAUGES =
+            List.of(
+                    Metric.CLIENTS_CONNECTED,
+                    Metric.SESSIONS,
+                    Metric.SESSIONS_CONNECTED,
+                    Metric.SESSIONS_EVICTED,
+                    Metric.SESSIONS_BYTES,
+                    Metric.SUBSCRIPTIONS,
+                    Metric.QUEUE_MESSAGES,
+                    Metric.QUEUE_BYTES,
+                    Metric.IN_FLIGHT_DURABLE,
+                    Metric.IN_FLIGHT_TRANSIENT,
+                    Metric.DELAYED_MESSAGES,
+                    Metric.DELAYED_BYTES,
+                    Metric.OUTBOX_MESSAGES,
+                    Metric.HANDOVER_MESSAGES,
+                    Metric.BROADCASTS_PENDING,
+                    Metric.RETAINED_MESSAGES,
+                    Metric.RETAINED_BYTES,
+                    Metric.FORWARD_UNANSWERED_BYTES);
+
+    /** The kinds of rows in {@link Spaces#COUNTERS} that belong to a session or a message. */
+    private static final String FEATURE_ROWS =
+            ""
+                    + FeatureKeys.DELAYED
+                    + FeatureKeys.DELAYED_USER
+                    + FeatureKeys.OUTBOX
+                    + FeatureKeys.PRESENCE
+                    + FeatureKeys.LOAN
+                    + FeatureKeys.GAP
+                    + FeatureKeys.JOB_FAILURES;
+
+    private static final Set<Class<?>> PER_CLIENT =
+            Set.of(ClientConnection.class, DurableSession.class);
+
+    private final RunContext run;
+    private final Map<String, Long> before;
+    private final long timers;
+
+    public Baseline(RunContext run) {
+        this.run = run;
+        before = measure();
+        timers = run.nodes.stream().mapToLong(SimNode::pendingTimers).max().orElseThrow();
+    }
+
+    public void check(Findings findings) {
+        // Each work queue and sink keeps a session for its messages and one for its dead letters.
+        long queues = 2 * Stream.of(Feature.WORK_QUEUE, Feature.SINK).filter(run.plan::has).count();
+        measure()
+                .forEach(
+                        (what, now) -> {
+                            long allowance =
+                                    switch (what) {
+                                        case "SESSIONS",
+                                                "SUBSCRIPTIONS",
+                                                "sessions rows",
+                                                "subscriptions rows",
+                                                "queue-states rows" ->
+                                                queues;
+                                        case "SESSIONS_BYTES" -> queues * 2_000;
+                                        default -> 0;
+                                    };
+                            if (now < 0
+                                    || now > Math.max(allowance, before.getOrDefault(what, 0L))) {
+                                findings.report(
+                                        Check.BASELINE,
+                                        what,
+                                        "began at",
+                                        before.getOrDefault(what, 0L),
+                                        "and ends at",
+                                        now);
+                            }
+                        });
+        for (SimNode node : run.nodes) {
+            if (!findings.hasFailed()) {
+                List<HeapCensus.Found> left = HeapCensus.instancesOf(PER_CLIENT, node.clients());
+                if (left.size() > queues) {
+                    findings.report(
+                            Check.BASELINE,
+                            node,
+                            "keeps",
+                            left.size(),
+                            "sessions or connections in memory, such as",
+                            left.getLast());
+                }
+            }
+            // Leaders and peers have timers, and their numbers may have changed.
+            if (node.pendingTimers() > timers + 4L * run.plan.shards() + 4L * run.nodes.size()) {
+                findings.report(
+                        Check.BASELINE,
+                        node,
+                        "began with",
+                        timers,
+                        "timers and ends with",
+                        node.pendingTimers());
+            }
+        }
+    }
+
+    private Map<String, Long> measure() {
+        Map<String, Long> values = new TreeMap<>();
+        Set<ByteBuffer> seen = new HashSet<>();
+        for (SimNode node : run.nodes) {
+            GAUGES.forEach(
+                    gauge -> values.merge(gauge.name(), node.metrics().value(gauge), Long::sum));
+        }
+        for (Space space : Spaces.all()) {
+            seen.clear();
+            for (SimNode node : run.nodes) {
+                try (Cursor cursor =
+                        node.core().store().cursor(space, new byte[] {0}, new byte[] {-1})) {
+                    for (boolean more = cursor.seek(new byte[] {0}); more; more = cursor.next()) {
+                        String kind = kindOf(space, cursor.key());
+                        if (kind != null && seen.add(ByteBuffer.wrap(cursor.key()))) {
+                            values.merge(kind + " rows", 1L, Long::sum);
+                        }
+                    }
+                }
+            }
+        }
+        return values;
+    }
+
+    private static @Nullable String kindOf(Space space, byte[] key) {
+        if (space.equals(Spaces.COUNTERS)) {
+            char evicted = EvictedKeys.kindOf(key);
+            if (evicted != 0 && evicted != EvictedKeys.TOTALS && evicted != EvictedKeys.PAGE) {
+                return "eviction '" + evicted + "'";
+            } else if (FEATURE_ROWS.indexOf(FeatureKeys.kindOf(key)) >= 0) {
+                return "feature '" + FeatureKeys.kindOf(key) + "'";
+            }
+        }
+        return LASTING.contains(space) ? null : space.name();
+    }
+}

@@ -1,0 +1,79 @@
+package io.carillon.simulation.random.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the broker's objects that are still reachable, without asking its own accounting. */
+final class HeapCensus {
+    /** The path from the root, for a report. */
+    record Found(Object object, String field, @Nullable Found owner) {
+        @Override
+        public String toString() {
+            return (owner == null ? "" : owner.toString()) + field;
+        }
+    }
+
+    private HeapCensus() {}
+
+    static List<Found> instancesOf(Set<Class<?>> types, Object root) {
+        List<Found> found = new ArrayList<>();
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Found> pending = new ArrayDeque<>(List.of(new Found(root, "", null)));
+        while (!pending.isEmpty()) {
+            Found next = pending.remove();
+            if (types.contains(next.object.getClass())) {
+                found.add(next);
+            }
+            references(
+                    next.object,
+                    (field, value) -> {
+                        if (value != null && seen.add(value)) {
+                            pending.add(new Found(value, field, next));
+                        }
+                    });
+        }
+        return found;
+    }
+
+    private static void references(Object object, BiConsumer<String, Object> sink) {
+        Collection<?> elements =
+                switch (object) {
+                    case Object[] array -> Arrays.asList(array);
+                    case Collection<?> collection -> collection;
+                    case Map<?, ?> map -> List.of(map.keySet(), map.values());
+                    case AtomicReference<?> reference -> Collections.singleton(reference.get());
+                    default -> List.of();
+                };
+        elements.forEach(element -> sink.accept("", element));
+        for (Class<?> type = object.getClass(); isProduct(type); type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers())) {
+                    field.setAccessible(true);
+                    try {
+                        sink.accept("." + field.getName(), field.get(object));
+                    } catch (IllegalAccessException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isProduct(Class<?> type) {
+        return type.getName().startsWith("io.carillon.")
+                && !type.getName().startsWith("io.carillon.simulation.");
+    }
+}

@@ -1,0 +1,66 @@
+package io.carillon.simulation.random.check;
+
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.function.Predicate;
+
+/**
+ * The configured limits of a queue. They excuse a loss only if the clients' own history shows that
+ * the queue can have been full at the time.
+ *
+ * @param notifies whether an MQTT 5 publisher gets an error for a message that is dropped
+ */
+public record QueueModel(long messagesMax, long bytesMax, boolean dropsOldest, boolean notifies) {
+    public static final QueueModel LOSSLESS =
+            new QueueModel(Long.MAX_VALUE, Long.MAX_VALUE, false, true);
+
+    /** Within this time a healthy broker has handled an acknowledgement. */
+    private static final long ACK_MILLIS = 300;
+
+    public boolean excusesLoss(
+            RunContext run, Published message, Inbox inbox, Predicate<Published> enters) {
+        boolean wouldBeNotified =
+                notifies
+                        && !dropsOldest
+                        && message.isImmediate()
+                        && message.version.hasProperties()
+                        && message.sentAt >= run.fullGuaranteesFrom;
+        return !wouldBeNotified && mayHaveBeenFull(run, message, inbox, enters);
+    }
+
+    public boolean mayHaveBeenFull(
+            RunContext run, Published message, Inbox inbox, Predicate<Published> enters) {
+        if (equals(LOSSLESS)) {
+            return false;
+        }
+        long until = dropsOldest ? inbox.passed(message.routedBy()) : message.routedBy();
+        long count = 0;
+        long bytes = 0;
+        for (Published other : run.messages.reversed()) {
+            if (other.sentAt <= until
+                    && enters.test(other)
+                    && leftBy(run, other, inbox) >= message.sentAt) {
+                count += other.transmissions;
+                bytes += (long) other.transmissions * other.bytesMax();
+                if (count > messagesMax || bytes > bytesMax) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static long leftBy(RunContext run, Published message, Inbox inbox) {
+        long at =
+                inbox.has(message)
+                        ? inbox.of(message).getLast().finishedAt
+                        : message.isWill
+                                ? message.sentAt
+                                : inbox.passed(
+                                        Math.min(
+                                                message.routedBy(),
+                                                run.timeline.afterCalm(message.sentAt, 10_000)));
+        return run.timeline.afterCalm(at, ACK_MILLIS);
+    }
+}

@@ -1,0 +1,69 @@
+package io.carillon.simulation.random.client;
+
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** All clients of a run. */
+public final class Clients {
+    private final RunContext run;
+    private final List<Client> all = new ArrayList<>();
+
+    public Clients(RunContext run) {
+        this.run = run;
+    }
+
+    public Client persistent(String id) {
+        Client client = new Client(run, id);
+        client.options.hasWill = run.plan.has(Feature.WILLS) && run.plan.chance(id + " will", 40);
+        all.add(client);
+        return client;
+    }
+
+    public Client clean(String id) {
+        Client client = persistent(id);
+        client.options.expirySeconds = 0;
+        return client;
+    }
+
+    /** Its session expires within seconds, and it sometimes makes a clean start. */
+    public Client expiring(String id) {
+        Client client = persistent(id);
+        client.options.version = MqttVersion.V5;
+        client.options.expirySeconds = run.plan.between(id + " expiry", 1, 6);
+        client.options.losesSessions = true;
+        return client;
+    }
+
+    /** A persistent client without a will that only the faults of nodes affect. */
+    public Client observer(String id) {
+        Client client = persistent(id);
+        client.options.hasWill = false;
+        client.options.undisturbed = true;
+        return client;
+    }
+
+    public List<Client> all() {
+        return all;
+    }
+
+    /** A connected client that may be disturbed. */
+    public Optional<Client> anyVictim() {
+        List<Client> victims =
+                all.stream()
+                        .filter(each -> !each.options.undisturbed && each.isConnected())
+                        .toList();
+        return victims.isEmpty() ? Optional.empty() : Optional.of(run.any(victims));
+    }
+
+    public boolean areServed() {
+        return all.stream().allMatch(Client::isServed);
+    }
+
+    public List<String> waiting() {
+        return all.stream().filter(each -> !each.isServed()).limit(3).map(Client::state).toList();
+    }
+}

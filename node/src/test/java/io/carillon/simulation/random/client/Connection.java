@@ -1,0 +1,171 @@
+package io.carillon.simulation.random.client;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.ClientCodec;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimSocket;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt to connect: its socket, and how it went. */
+public final class Connection implements SimSocket.Listener {
+    /** How a connection ends, as its client sees it. */
+    public enum End {
+        DISCONNECT,
+        DISCONNECT_WITH_WILL,
+        CLOSE,
+        RESET,
+        /** The link drops everything for some seconds before it is reset. */
+        SILENCE,
+        /** The client connects again and leaves this one open. */
+        TAKEOVER,
+        TIMEOUT,
+        BY_BROKER
+    }
+
+    public static final int SILENCE_MILLIS = 6_000;
+
+    public final int number;
+    public final SimNode node;
+    public final SimSocket socket;
+    public final boolean cleanStart;
+    public final long openedAt;
+    public long acceptedAt = NEVER;
+    public long endedAt = NEVER;
+    public boolean sessionPresent;
+    public @Nullable End end;
+    public @Nullable Published will;
+
+    /** The broker's DISCONNECT or negative CONNACK. */
+    public @Nullable ReasonCode reason;
+
+    /** Whether its link was ever slow or stalled. */
+    public boolean impaired;
+
+    /** Whether a receiver that may be full had yet to accept one of its messages at the end. */
+    public boolean wasHeldBack;
+
+    /** When the client's next connection was accepted. */
+    long replacedAt = NEVER;
+
+    long heardAt;
+    long busyUntil;
+    final Set<Integer> unacknowledged = new HashSet<>();
+
+    private final RunContext run;
+    private final Client client;
+    private final ClientCodec codec;
+
+    Connection(RunContext run, Client client, SimNode node, boolean cleanStart) {
+        this.run = run;
+        this.client = client;
+        this.node = node;
+        this.cleanStart = cleanStart;
+        number = client.connections.size();
+        openedAt = run.now();
+        codec = new ClientCodec(client.options.version, run.world.clock());
+        codec.allowTopicAliases(client.options.topicAliases);
+        socket = node.connect(this);
+    }
+
+    public boolean wasAccepted() {
+        return acceptedAt != NEVER;
+    }
+
+    void send(Packet packet) {
+        socket.send(codec.encode(packet));
+    }
+
+    void close(End how) {
+        end = how;
+        endedAt = run.now();
+        switch (how) {
+            case DISCONNECT, DISCONNECT_WITH_WILL -> {
+                send(
+                        new Disconnect(
+                                how == End.DISCONNECT
+                                        ? ReasonCode.SUCCESS
+                                        : ReasonCode.DISCONNECT_WITH_WILL,
+                                null));
+                socket.close();
+            }
+            case CLOSE, TIMEOUT, BY_BROKER -> socket.close();
+            case RESET -> socket.reset();
+            case SILENCE -> {
+                socket.blackhole();
+                run.world.in(SILENCE_MILLIS, socket::reset);
+            }
+            case TAKEOVER -> {}
+        }
+    }
+
+    @Override
+    public void received(byte[] bytes) {
+        heardAt = run.now();
+        codec.decode(
+                bytes,
+                packet -> {
+                    if (end == null) {
+                        client.receive(this, packet);
+                    } else {
+                        checkFenced(packet);
+                    }
+                });
+    }
+
+    /** Its successor was accepted, so the broker must not accept a message on this one. */
+    void probeFence() {
+        replacedAt = run.now();
+        send(
+                new Publish(
+                        Message.of(Topic.of("fence"), new byte[0]),
+                        QoS.AT_LEAST_ONCE,
+                        false,
+                        false,
+                        Outbox.FENCE_PACKET_ID));
+    }
+
+    private void checkFenced(Packet packet) {
+        Published message =
+                packet instanceof Publish publish ? run.identify(publish.message()) : null;
+        if (message != null && message.sentAt > replacedAt
+                || packet instanceof Puback ack
+                        && ack.packetId() == Outbox.FENCE_PACKET_ID
+                        && !ack.reason().isError()) {
+            run.findings.report(
+                    Check.P2_ONE_CONNECTION,
+                    this,
+                    "was replaced at",
+                    replacedAt,
+                    "and got",
+                    message == null ? packet : message,
+                    "at",
+                    run.now());
+        }
+    }
+
+    @Override
+    public void closed() {
+        if (end == null) {
+            client.disconnect(End.BY_BROKER);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return client + "#" + number;
+    }
+}

@@ -1,0 +1,138 @@
+package io.carillon.simulation.random.client;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A session's subscriptions over time. */
+public final class Subscriptions {
+    /** A subscription may exist from SUBSCRIBE to UNSUBACK, and must from SUBACK to UNSUBSCRIBE. */
+    public static final class Period {
+        public final Filter filter;
+        public final long requestedAt;
+        public long grantedAt = NEVER;
+        public long cancelledAt = NEVER;
+        public long endedAt = NEVER;
+
+        Period(Filter filter, long requestedAt) {
+            this.filter = filter;
+            this.requestedAt = requestedAt;
+        }
+    }
+
+    public final List<Period> periods = new ArrayList<>();
+
+    private final RunContext run;
+    private final List<Filter> filters;
+    private final Map<Filter, Period> current = new IdentityHashMap<>();
+    private final Map<Integer, Period> requests = new HashMap<>();
+    private int requestCount;
+
+    Subscriptions(RunContext run, List<Filter> filters) {
+        this.run = run;
+        this.filters = filters;
+    }
+
+    /** Whether the message must arrive. */
+    public boolean owe(Published message) {
+        for (Period period : periods) {
+            if (period.filter.qos != QoS.AT_MOST_ONCE
+                    && period.grantedAt < message.sentAt
+                    && (period.cancelledAt == NEVER || message.routedBy() < period.cancelledAt)
+                    && message.matches(period.filter.topics)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the message may arrive. */
+    public boolean allow(Published message) {
+        for (Period period : periods) {
+            if (message.sentAt <= period.endedAt && message.matches(period.filter.topics)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean areSettled() {
+        return requests.isEmpty();
+    }
+
+    void connected(Connection connection, boolean resubscribes) {
+        requests.clear();
+        filters.forEach(filter -> request(filter, connection, resubscribes));
+    }
+
+    /** Sends what brings the broker in line with what the client wants. */
+    void request(Filter filter, Connection connection, boolean again) {
+        Period period = current.get(filter);
+        if (period == null ? !filter.wanted : requests.containsValue(period)) {
+            return;
+        }
+        int packetId = Outbox.PACKET_IDS + 1 + requestCount++ % 5_000;
+        if (period != null && (!filter.wanted || period.cancelledAt != NEVER)) {
+            period.cancelledAt = Math.min(period.cancelledAt, run.now());
+            requests.put(packetId, period);
+            run.trace.add(connection, "unsubscribes from", filter.text);
+            connection.send(new Unsubscribe(packetId, List.of(filter.text), UserProperties.NONE));
+        } else if (period == null || period.grantedAt == NEVER || again) {
+            if (period == null) {
+                period = new Period(filter, run.now());
+                periods.add(period);
+                current.put(filter, period);
+            }
+            requests.put(packetId, period);
+            run.trace.add(connection, "subscribes to", filter.text, "at QoS", filter.qos.ordinal());
+            connection.send(
+                    Subscribe.of(packetId, filter.text, SubscriptionOptions.of(filter.qos)));
+        }
+    }
+
+    /** Handles SUBACK and UNSUBACK. A rejected request is repeated later. */
+    void answered(int packetId, List<ReasonCode> reasons, Connection connection) {
+        Period period = requests.remove(packetId);
+        if (period == null) {
+            run.findings.report(
+                    Check.PROTOCOL,
+                    connection,
+                    "got an unexpected response to",
+                    packetId,
+                    "at",
+                    run.now());
+            return;
+        }
+        run.trace.add(connection, "gets", reasons, "for", period.filter.text);
+        if (reasons.stream().anyMatch(ReasonCode::isError)) {
+            run.world.in(
+                    3_000,
+                    () -> {
+                        if (connection.end == null) {
+                            request(period.filter, connection, false);
+                        }
+                    });
+            return;
+        }
+        if (period.cancelledAt == NEVER) {
+            period.grantedAt = Math.min(period.grantedAt, run.now());
+        } else {
+            period.endedAt = run.now();
+            current.remove(period.filter);
+        }
+        request(period.filter, connection, false);
+    }
+}

@@ -1,0 +1,157 @@
+package io.carillon.simulation.random.fault;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
+import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.world.SimNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Injects the plan's faults at random times, several at once. */
+public final class FaultInjector {
+    private final RunContext run;
+    private final BooleanSupplier permissionChange;
+    private final Outages outages;
+    private final Redundancy redundancy;
+    private final NodeFaults nodes;
+    private final NetworkFaults network;
+    private final DiskFaults disks;
+    private final Operations operations;
+    private final ClientFaults clients;
+    private long pausedUntil;
+
+    public FaultInjector(RunContext run, Clients victims, BooleanSupplier permissionChange) {
+        this.run = run;
+        this.permissionChange = permissionChange;
+        outages = new Outages(run);
+        redundancy = new Redundancy(run);
+        nodes = new NodeFaults(run, outages);
+        network = new NetworkFaults(run, outages);
+        disks = new DiskFaults(run, outages, nodes, redundancy);
+        operations = new Operations(run, outages, nodes, network, redundancy);
+        clients = new ClientFaults(run, victims);
+        run.every(
+                Timeline.SLOT_MILLIS,
+                () -> {
+                    nodes.supervise();
+                    if (!isHealthy()) {
+                        run.timeline.disturb(run.now() - Timeline.SLOT_MILLIS, run.now());
+                    }
+                });
+    }
+
+    public boolean isHealthy() {
+        return outages.isEmpty()
+                && operations.areFinished()
+                && run.nodes.stream()
+                        .allMatch(
+                                node -> node.isReady() && !node.isPaused() && nodes.isRunning(node))
+                && (run.plan.nodes() == 1
+                        || run.cluster.network().isWhole()
+                                && run.cluster.membership().isComplete());
+    }
+
+    public void start() {
+        run.repeat(
+                run.plan.pick("fault interval", 400, 800, 1_500),
+                () -> {
+                    // A cluster that never serves acknowledges nothing that it could lose.
+                    boolean serves = run.nodes.stream().anyMatch(SimNode::isReady);
+                    if (run.plan.faults().isEmpty()
+                            || run.now() < pausedUntil
+                            || !serves && run.world.chance(80)) {
+                        return;
+                    }
+                    for (int attempt = 0; attempt < 5; attempt++) {
+                        Fault fault = run.any(run.plan.faults());
+                        SimNode node = run.any(run.nodes);
+                        if (nodes.isRunning(node) && inject(fault, node, outages.drawMillis())) {
+                            run.injected.merge(fault, 1, Integer::sum);
+                            pausedUntil =
+                                    run.world.chance(fault == Fault.SHARD_OUTAGE ? 70 : 2)
+                                            ? run.now() + 14_000
+                                            : 0;
+                            return;
+                        }
+                    }
+                });
+    }
+
+    private boolean inject(Fault fault, SimNode node, long millis) {
+        return switch (fault) {
+            case CRASH -> nodes.crash(node, millis);
+            case POWER_LOSS -> run.world.chance(40) && nodes.powerLoss();
+            case RESTART -> nodes.restart(node);
+            case PAUSE -> nodes.pause(node, millis);
+            case TIMED_FAILOVER -> false; // needs a cluster without other faults: see failOne
+            case SHARD_OUTAGE -> nodes.shardOutage();
+            case PARTITION -> network.partition(node);
+            case ONE_WAY_PARTITION -> network.oneWay(node);
+            case PARTIAL_PARTITION -> network.partial(node);
+            case BROKEN_LINK -> network.breakLink(node);
+            case SLOW_NETWORK -> network.slow();
+            case FALSE_SUSPICION -> network.suspect(node);
+            case HUNG_DISK -> disks.hang(node, millis);
+            case SLOW_DISK -> disks.slow(node);
+            case FULL_DISK -> disks.fill(node);
+            case LOST_DISK -> disks.lose(node);
+            case CORRUPT_DISK -> disks.corrupt(node);
+            case CLOCK_STEP -> nodes.stepClock(node);
+            case CLOCK_DRIFT -> nodes.driftClock(node);
+            case LEADER_TRANSFER -> operations.transferLeaders(node);
+            case ABANDONED_TRANSFER -> operations.abandonTransfer(node);
+            case DRAIN -> operations.drain(node);
+            case ADD_NODE -> operations.addNode();
+            case REMOVE_NODE -> operations.removeNode(node);
+            case FINALIZE -> operations.finalizeUpgrade(node);
+            case PERMISSION_CHANGE -> permissionChange.getAsBoolean();
+            case SLOW_CLIENT_LINK -> clients.slowLink(millis);
+            case BROKEN_CLIENT_LINK -> clients.breakLink(millis);
+            case STALLED_CLIENT -> clients.stall(millis);
+            case ABANDONED_CONNECT -> clients.abandonConnect();
+        };
+    }
+
+    /** Crashes, freezes or disconnects one node, or hangs its disk. Returns the other nodes. */
+    public List<SimNode> failOne(long millis) {
+        SimNode node = run.any(run.nodes);
+        switch (run.world.upTo(4)) {
+            case 0 -> nodes.crash(node, millis);
+            case 1 -> nodes.pause(node, millis);
+            case 2 -> disks.hang(node, millis);
+            default -> network.isolate(List.of(node), millis);
+        }
+        run.injected.merge(Fault.TIMED_FAILOVER, 1, Integer::sum);
+        return network.others(List.of(node));
+    }
+
+    /**
+     * Repairs all but a minority, which stays down. Returns the others, or none if all are needed.
+     */
+    public List<SimNode> repairQuorum() {
+        int tolerated = (Math.min(run.plan.replicas(), run.nodes.size()) - 1) / 2;
+        if (tolerated == 0 || !redundancy.isComplete()) {
+            return List.of();
+        }
+        List<SimNode> minority =
+                run.nodes.stream()
+                        .sorted(Comparator.comparing(SimNode::isReady))
+                        .limit(tolerated)
+                        .toList();
+        repairAll();
+        if (run.world.chance(50)) {
+            network.isolate(minority, NEVER);
+        } else {
+            minority.forEach(node -> nodes.crash(node, NEVER));
+        }
+        return network.others(minority);
+    }
+
+    public void repairAll() {
+        outages.endAll();
+    }
+}

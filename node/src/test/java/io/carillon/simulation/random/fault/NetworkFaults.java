@@ -1,0 +1,96 @@
+package io.carillon.simulation.random.fault;
+
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Partitions of every shape between nodes. */
+final class NetworkFaults {
+    private final RunContext run;
+    private final Outages outages;
+
+    /** How many partitions cut each direction. */
+    private final Map<List<Integer>, Integer> cuts = new HashMap<>();
+
+    NetworkFaults(RunContext run, Outages outages) {
+        this.run = run;
+        this.outages = outages;
+    }
+
+    List<SimNode> others(List<SimNode> nodes) {
+        return run.nodes.stream().filter(each -> !nodes.contains(each)).toList();
+    }
+
+    SimNode peerOf(SimNode node) {
+        return run.any(others(List.of(node)));
+    }
+
+    boolean isolate(List<SimNode> side, long millis) {
+        return cut(side, others(side), true, millis);
+    }
+
+    boolean partition(SimNode node) {
+        return isolate(
+                run.nodes.size() > 3 && run.world.chance(50)
+                        ? List.of(node, peerOf(node))
+                        : List.of(node),
+                outages.drawMillis());
+    }
+
+    boolean oneWay(SimNode node) {
+        List<SimNode> one = List.of(node);
+        return run.world.chance(50)
+                ? cut(one, others(one), false, outages.drawMillis())
+                : cut(others(one), one, false, outages.drawMillis());
+    }
+
+    boolean partial(SimNode node) {
+        return cut(
+                List.of(node), List.of(peerOf(node)), run.world.chance(70), outages.drawMillis());
+    }
+
+    boolean cut(List<SimNode> from, List<SimNode> to, boolean bothWays, long millis) {
+        return outages.begin(
+                from + (bothWays ? " is cut off from " : " cannot send to ") + to,
+                millis,
+                () -> change(from, to, bothWays, 1),
+                () -> change(from, to, bothWays, -1));
+    }
+
+    private void change(List<SimNode> from, List<SimNode> to, boolean bothWays, int delta) {
+        for (SimNode sender : from) {
+            for (SimNode receiver : to) {
+                if (cuts.merge(List.of(sender.number(), receiver.number()), delta, Integer::sum)
+                        > 0) {
+                    run.cluster.network().cut(sender.number(), receiver.number());
+                } else {
+                    run.cluster.network().heal(sender.number(), receiver.number());
+                }
+            }
+        }
+        if (bothWays) {
+            change(to, from, false, delta);
+        }
+    }
+
+    boolean breakLink(SimNode node) {
+        SimNode peer = peerOf(node);
+        run.cluster.network().breakConnections(node.number(), peer.number());
+        return outages.note("the link of " + node + " and " + peer + " breaks", 1_000);
+    }
+
+    boolean slow() {
+        return outages.begin(
+                "the network is slow",
+                outages.drawMillis(),
+                () -> run.cluster.network().slow(true),
+                () -> run.cluster.network().slow(false));
+    }
+
+    boolean suspect(SimNode node) {
+        run.cluster.membership().evictByMistake(node);
+        return outages.note(node + " is evicted from the membership by mistake", 0);
+    }
+}

@@ -1,0 +1,112 @@
+package io.carillon.simulation.random.fault;
+
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Crashes, restarts, pauses and wrong clocks. */
+final class NodeFaults {
+    private final RunContext run;
+    private final Outages outages;
+    private final List<SimNode> keptDown = new ArrayList<>();
+
+    NodeFaults(RunContext run, Outages outages) {
+        this.run = run;
+        this.outages = outages;
+    }
+
+    /** Starts the nodes that are down, as a service manager does. */
+    void supervise() {
+
+        for (SimNode node : run.nodes) {
+            if (!node.isUp() && !keptDown.contains(node)) {
+                run.monitoring.beforeStart(node);
+                node.start();
+            }
+        }
+    }
+
+    boolean isRunning(SimNode node) {
+        return node.isUp() && !node.isStopping();
+    }
+
+    void kill(SimNode node) {
+        if (run.world.chance(70)) {
+            node.crash();
+        } else {
+            node.kill();
+        }
+    }
+
+    boolean crash(SimNode node, long millis) {
+        return outages.begin(
+                node + " is down",
+                millis,
+                () -> {
+                    kill(node);
+                    keptDown.add(node);
+                },
+                () -> keptDown.remove(node));
+    }
+
+    boolean powerLoss() {
+        run.nodes.forEach(node -> crash(node, run.world.upTo(1_500)));
+        return true;
+    }
+
+    /** Two of five nodes fail: the cluster has a quorum, but their common shards have none. */
+    boolean shardOutage() {
+        int leader = run.cluster.leaderOf(run.world.upTo(run.plan.shards()));
+        SimNode other = run.any(run.nodes);
+        long millis = 9_000 + run.world.upTo(9_000);
+        if (leader < 0 || leader == other.number() || !outages.isEmpty()) {
+            return false;
+        }
+        crash(other, millis);
+        // The leader hangs first, so that messages are in flight to it.
+        SimNode node = run.cluster.nodes().get(leader);
+        long hangMillis = run.world.upTo(1_500);
+        node.pause(hangMillis);
+        return outages.begin(
+                node + " hangs",
+                hangMillis,
+                () -> {},
+                () -> {
+                    if (run.active) {
+                        crash(node, millis);
+                    }
+                });
+    }
+
+    boolean restart(SimNode node) {
+
+        node.stop();
+        return outages.note(node + " restarts", 0);
+    }
+
+    boolean pause(SimNode node, long millis) {
+        return outages.begin(node + " is paused", millis, () -> node.pause(millis), () -> {});
+    }
+
+    boolean stepClock(SimNode node) {
+        long step = run.any(List.of(300, 2_000, 20_000)) * (run.world.chance(50) ? 1L : -1L);
+        run.clockErrorMillis += Math.abs(step);
+        return outages.begin(
+                node + "'s clock is off by " + step + " ms",
+                outages.drawMillis(),
+                () -> node.stepClock(step),
+                () -> node.stepClock(-step));
+    }
+
+    boolean driftClock(SimNode node) {
+        int ppm = run.world.upTo(20_000) - 10_000;
+        long millis = outages.drawMillis();
+        run.clockErrorMillis += millis / 100 + 1;
+        return outages.begin(
+                node + "'s clock drifts",
+                millis,
+                () -> node.driftClock(ppm),
+                () -> node.driftClock(0));
+    }
+}

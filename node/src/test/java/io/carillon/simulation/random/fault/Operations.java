@@ -1,0 +1,155 @@
+package io.carillon.simulation.random.fault;
+
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Planned work, done in the middle of other faults. */
+final class Operations {
+
+    private final RunContext run;
+    private final Outages outages;
+    private final NodeFaults nodes;
+    private final NetworkFaults network;
+    private final Redundancy redundancy;
+    private boolean finalized;
+    private @Nullable SimNode leaving;
+
+    Operations(
+            RunContext run,
+            Outages outages,
+            NodeFaults nodes,
+            NetworkFaults network,
+            Redundancy redundancy) {
+        this.run = run;
+        this.outages = outages;
+        this.nodes = nodes;
+        this.network = network;
+        this.redundancy = redundancy;
+        finalized = run.plan.featureLevel() == FeatureLevel.LATEST;
+    }
+
+    boolean areFinished() {
+        return leaving == null;
+    }
+
+    /** Clients must not notice this, so it does not count as a disturbance. */
+    boolean transferLeaders(SimNode to) {
+        boolean any = false;
+        for (int shard = 0; shard < run.plan.shards(); shard++) {
+            int leader = run.cluster.leaderOf(shard);
+            if (leader >= 0 && leader != to.number() && run.world.chance(70)) {
+                run.trace.add("FAULT shard", shard, "is transferred to", to);
+                run.cluster.transfer(shard, to.number());
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    boolean abandonTransfer(SimNode to) {
+        network.cut(network.others(List.of(to)), List.of(to), false, 500 + run.world.upTo(2_000));
+        run.world.in(run.world.upTo(300), () -> transferLeaders(to));
+        return true;
+    }
+
+    boolean drain(SimNode node) {
+        return areFinished()
+                && outages.begin(
+                        node + " is drained",
+                        outages.drawMillis(),
+                        () -> new SimOperator(node).drain(),
+                        () -> {
+                            if (nodes.isRunning(node)) {
+                                new SimOperator(node).resume();
+                            }
+                        });
+    }
+
+    boolean addNode() {
+        if (run.nodes.size() > run.plan.nodes() || !redundancy.spend()) {
+            return false;
+        }
+        resize(run.nodes.size() + 1);
+        return outages.note(run.addNode() + " is added", 0);
+    }
+
+    /** Decommissions a node, or removes one that is permanently lost. */
+    boolean removeNode(SimNode node) {
+        if (run.nodes.size() <= run.plan.replicas() || !redundancy.spend()) {
+            return false;
+        }
+        leaving = node;
+        if (run.world.chance(50)) {
+            decommission(node);
+            return outages.note(node + " is decommissioned", 0);
+        }
+        nodes.kill(node);
+        run.nodes.remove(node);
+        remove(node);
+        return outages.note(node + " is lost and removed", 0);
+    }
+
+    private void decommission(SimNode node) {
+        new SimOperator(node)
+                .decommission()
+                .whenComplete(
+                        (_, failure) -> {
+                            if (failure != null) {
+                                run.world.in(1_000, () -> decommission(node));
+                                return;
+                            }
+                            run.monitoring.scrape(node);
+                            run.nodes.remove(node);
+                            node.stop();
+                            removed();
+                        });
+    }
+
+    private void remove(SimNode node) {
+        new SimOperator(run.anyReadyNode())
+                .removeNode(node)
+                .whenComplete(
+                        (_, failure) -> {
+                            if (failure == null) {
+                                removed();
+                            } else {
+                                run.world.in(1_000, () -> remove(node));
+                            }
+                        });
+    }
+
+    private void removed() {
+        outages.note(leaving + " has left", 2_000);
+        run.findings.reach(RareState.NODE_REMOVED);
+        resize(run.nodes.size());
+        leaving = null;
+    }
+
+    /** Edits the configuration, which each node reads at its next start. */
+    private void resize(int size) {
+        run.settings.set("cluster.size", size);
+        run.nodes.forEach(node -> node.set("cluster.size", String.valueOf(size)));
+    }
+
+    boolean finalizeUpgrade(SimNode node) {
+        if (finalized) {
+            return false;
+        }
+        run.trace.add("FAULT finalize on", node);
+        new SimOperator(node)
+                .finalizeUpgrade()
+                .thenRun(
+                        () -> {
+                            finalized = true;
+                            run.fullGuaranteesFrom =
+                                    Math.min(run.fullGuaranteesFrom, run.now() + 20_000);
+                            run.findings.reach(RareState.FINALIZED);
+                        });
+        return true;
+    }
+}

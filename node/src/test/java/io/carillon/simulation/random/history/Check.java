@@ -1,0 +1,40 @@
+package io.carillon.simulation.random.history;
+
+/** What a violation violates. */
+public enum Check {
+    P1_LOSS,
+    P1_SESSION,
+    P2_ONE_CONNECTION,
+    P3_SUBSCRIPTION,
+    P4_ORDER,
+    P5_DUPLICATE,
+    P6_RETAINED,
+    P7_WILL,
+    P8_BOUNDS,
+    P9_FAILOVER,
+    PROTOCOL,
+    TIMING,
+    AUTHORIZATION,
+    ISOLATION,
+    PRESENCE,
+    LIVENESS,
+    BASELINE,
+    ERROR,
+    /** A full or corrupt disk costs only its node, which recovers without an operator. */
+    DISK_RECOVERY(false),
+    /** A CONNECT whose client has given up does not take its session over. */
+    ABANDONED_CONNECT(false),
+    /** A stream's reader is notified of each message that retention took from it. */
+    STREAM_GAP(false);
+
+    /** False for a known defect: it is counted, and fails a run only with {@code --strict}. */
+    public final boolean enforced;
+
+    Check() {
+        this(true);
+    }
+
+    Check(boolean enforced) {
+        this.enforced = enforced;
+    }
+}

@@ -1,0 +1,24 @@
+package io.carillon.simulation.random.history;
+
+import io.carillon.mqtt.packet.QoS;
+
+/** One arrival of a message at an application. */
+public final class Delivery {
+    public final Published message;
+    public final QoS qos;
+    public final boolean retained;
+    public final int connection;
+    public final long at;
+
+    /** When the broker could have had the receiver's last acknowledgement. */
+    public long finishedAt;
+
+    public Delivery(Published message, QoS qos, boolean retained, int connection, long at) {
+        this.message = message;
+        this.qos = qos;
+        this.retained = retained;
+        this.connection = connection;
+        this.at = at;
+        this.finishedAt = at;
+    }
+}

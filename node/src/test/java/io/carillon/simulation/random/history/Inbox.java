@@ -1,0 +1,49 @@
+package io.carillon.simulation.random.history;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.QoS;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The messages that one receiver got, in their order. */
+public final class Inbox {
+    private final List<Delivery> all = new ArrayList<>();
+    private final Map<Integer, List<Delivery>> live = new HashMap<>();
+
+    /** When a message was sent → when the first one arrived that was sent so late. */
+    private final TreeMap<Long, Long> progress = new TreeMap<>();
+
+    public void add(Delivery delivery) {
+        all.add(delivery);
+        if (!delivery.retained) {
+            live.computeIfAbsent(delivery.message.number, _ -> new ArrayList<>(1)).add(delivery);
+            if (delivery.qos != QoS.AT_MOST_ONCE
+                    && progress.ceilingKey(delivery.message.sentAt) == null) {
+                progress.put(delivery.message.sentAt, delivery.at);
+            }
+        }
+    }
+
+    public List<Delivery> all() {
+        return all;
+    }
+
+    /** Without its replays as a retained message. */
+    public List<Delivery> of(Published message) {
+        return live.getOrDefault(message.number, List.of());
+    }
+
+    public boolean has(Published message) {
+        return live.containsKey(message.number);
+    }
+
+    /** When a queue had visibly passed all that it held at that time. */
+    public long passed(long millis) {
+        Map.Entry<Long, Long> later = progress.higherEntry(millis);
+        return later == null ? NEVER : later.getValue();
+    }
+}

@@ -1,0 +1,46 @@
+package io.carillon.simulation.random.plan;
+
+/** A kind of fault that a seed turns on. */
+public enum Fault {
+    CRASH(1),
+    /** All nodes crash at once. */
+    POWER_LOSS(1),
+    RESTART(1),
+    PAUSE(1),
+    /** One node of a healthy cluster fails, and the recovery is timed. */
+    TIMED_FAILOVER(3),
+    /** One shard loses its quorum while the cluster keeps its own. */
+    SHARD_OUTAGE(5),
+    PARTITION(2),
+    ONE_WAY_PARTITION(2),
+    PARTIAL_PARTITION(3),
+    BROKEN_LINK(2),
+    SLOW_NETWORK(2),
+    FALSE_SUSPICION(2),
+    HUNG_DISK(1),
+    SLOW_DISK(1),
+    FULL_DISK(1),
+    LOST_DISK(3),
+    CORRUPT_DISK(3),
+    CLOCK_STEP(1),
+    CLOCK_DRIFT(1),
+    LEADER_TRANSFER(2),
+    /** A transfer to a node that does not respond in time. */
+    ABANDONED_TRANSFER(3),
+    DRAIN(2),
+    ADD_NODE(3),
+    REMOVE_NODE(3),
+    FINALIZE(1),
+    PERMISSION_CHANGE(1),
+    SLOW_CLIENT_LINK(1),
+    BROKEN_CLIENT_LINK(1),
+    STALLED_CLIENT(1),
+    /** A client gives up on its CONNECT and retries elsewhere. */
+    ABANDONED_CONNECT(1);
+
+    final int nodesMin;
+
+    Fault(int nodesMin) {
+        this.nodesMin = nodesMin;
+    }
+}

@@ -1,0 +1,47 @@
+package io.carillon.simulation.random.plan;
+
+/** A part of the workload or configuration that a seed turns on. */
+public enum Feature {
+    /** Timeouts, windows and buffers other than the defaults. */
+    TUNING(70, 1),
+    CHURN(70, 1),
+    CLEAN_SESSIONS(50, 1),
+    EXPIRING_SESSIONS(35, 1),
+    CHANGING_SUBSCRIPTIONS(40, 1),
+    LARGE_PAYLOADS(15, 1),
+    MESSAGE_EXPIRY(25, 1),
+    WILLS(50, 1),
+    RETAINED(40, 1),
+    SHARED_GROUPS(35, 1),
+    SMALL_QUEUES(30, 2),
+    PROTECTED_QUEUES(30, 3),
+    WORK_QUEUE(30, 2),
+    SINK(20, 2),
+    STREAM(30, 3),
+    DELAYED(25, 2),
+    PRESENCE(20, 2),
+    EVICTION(35, 2),
+    BROADCASTS(10, 2),
+    ACL(30, 2),
+    /** Queues that outgrow their share of 64 MiB. */
+    DISK_BUDGET(2, 3),
+    /** Deletes everything at the end, and waits for rows, timers and memory to go. */
+    CLEANUP(15, 1);
+
+    final int percent;
+    final int featureLevel;
+
+    Feature(int percent, int featureLevel) {
+        this.percent = percent;
+        this.featureLevel = featureLevel;
+    }
+
+    boolean changesDefaults() {
+        return this == TUNING
+                || this == SMALL_QUEUES
+                || this == PROTECTED_QUEUES
+                || this == EVICTION
+                || this == BROADCASTS
+                || this == DISK_BUDGET;
+    }
+}

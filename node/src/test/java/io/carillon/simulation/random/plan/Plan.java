@@ -1,0 +1,111 @@
+package io.carillon.simulation.random.plan;
+
+import io.carillon.metadata.FeatureLevel;
+import java.util.Collection;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Everything that determines a run. Each choice depends only on the seed and its own name, so
+ * leaving out a feature changes no other choice.
+ *
+ * @param schedule selects another interleaving for the same configuration
+ * @param seconds how long faults are injected
+ */
+public record Plan(
+        long seed, int schedule, int seconds, List<Feature> features, List<Fault> faults) {
+    public static final int SECONDS = 60;
+
+    public static Plan of(long seed) {
+        Plan plan = new Plan(seed, 0, SECONDS, List.of(), List.of());
+        // With few kinds of faults, each occurs often enough to meet itself and the others.
+        int faultPercent = plan.pick("fault kinds", 15, 30, 30, 60);
+        return plan.with(
+                Stream.of(Feature.values())
+                        .filter(each -> plan.chance(each.name(), each.percent))
+                        .filter(each -> plan.featureLevel() >= each.featureLevel)
+                        .filter(each -> !plan.usesDefaults() || !each.changesDefaults())
+                        .toList(),
+                Stream.of(Fault.values())
+                        .filter(each -> plan.nodes() >= each.nodesMin)
+                        .filter(
+                                each ->
+                                        plan.chance(
+                                                each.name(),
+                                                each == Fault.FINALIZE
+                                                                || each == Fault.SHARD_OUTAGE
+                                                                || each == Fault.PERMISSION_CHANGE
+                                                        ? 60
+                                                        : faultPercent))
+                        .toList());
+    }
+
+    public Plan with(List<Feature> otherFeatures, List<Fault> otherFaults) {
+        return new Plan(seed, schedule, seconds, otherFeatures, otherFaults);
+    }
+
+    public Plan withTiming(int otherSchedule, int otherSeconds) {
+        return new Plan(seed, otherSchedule, otherSeconds, features, faults);
+    }
+
+    public Plan without(Collection<? extends Enum<?>> parts) {
+        return with(
+                features.stream().filter(each -> !parts.contains(each)).toList(),
+                faults.stream().filter(each -> !parts.contains(each)).toList());
+    }
+
+    public List<Enum<?>> parts() {
+        return Stream.<Enum<?>>concat(features.stream(), faults.stream()).toList();
+    }
+
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    public boolean has(Fault fault) {
+        return faults.contains(fault);
+    }
+
+    public boolean usesDefaults() {
+        return chance("defaults", 5);
+    }
+
+    public int nodes() {
+        return pick("nodes", 1, 1, 1, 1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5);
+    }
+
+    public int replicas() {
+        return nodes() == 5 && !usesDefaults() && chance("replicas", 20) ? 5 : Math.min(3, nodes());
+    }
+
+    public int shards() {
+        return usesDefaults() ? 16 : pick("shards", 1, 2, 2, 2, 3, 3, 5);
+    }
+
+    public int featureLevel() {
+        return usesDefaults() || chance("latest level", 80)
+                ? FeatureLevel.LATEST
+                : between("level", 1, FeatureLevel.LATEST - 1);
+    }
+
+    /** Whether clients log in as stored users, which classes and rules refer to. */
+    public boolean hasUsers() {
+        return has(Feature.ACL) || has(Feature.SMALL_QUEUES) || has(Feature.PROTECTED_QUEUES);
+    }
+
+    public boolean chance(String choice, int percent) {
+        return between(choice, 0, 99) < percent;
+    }
+
+    /** Both bounds are inclusive. */
+    public int between(String choice, int min, int max) {
+        return new SplittableRandom(new SplittableRandom(seed).nextLong() + choice.hashCode())
+                .nextInt(min, max + 1);
+    }
+
+    @SafeVarargs
+    public final <T> T pick(String choice, T... values) {
+        return values[between(choice, 0, values.length - 1)];
+    }
+}

@@ -1,0 +1,71 @@
+package io.carillon.simulation.random.plan;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The configuration keys of a run's nodes. Workloads add their own. */
+public final class Settings {
+    private final Plan plan;
+    private final Map<String, String> values = new TreeMap<>();
+
+    public Settings(Plan plan) {
+        this.plan = plan;
+        set("cluster.shards", plan.shards());
+        set("node.initialFeatureLevel", plan.featureLevel());
+        set("auth.allowAnonymous", !plan.hasUsers());
+        if (plan.nodes() > 1) {
+            set("cluster.enabled", true);
+            set("cluster.size", plan.nodes());
+            set("cluster.replicas", plan.replicas());
+        }
+        if (plan.has(Feature.EVICTION) || plan.has(Feature.BROADCASTS)) {
+            draw("mqtt.sessions.offlineInMemory", 0, 0, 8, 32);
+        }
+        if (plan.has(Feature.TUNING)) {
+            sometimes("mqtt.maxInflight", 1, 4, 20);
+            sometimes("mqtt.receiveMax", 4, 32);
+            sometimes("mqtt.batchInterval", "0ms", "50ms");
+            sometimes("mqtt.connectTimeout", "3s", "20s");
+            sometimes("mqtt.publishTimeout", "8s", "15s");
+            sometimes("mqtt.queue.qos0WhileOffline", true);
+            sometimes("mqtt.shared.maxBacklog", 4, 50);
+            sometimes("mqtt.shared.offlineTimeout", "1s", "5s");
+            sometimes("mqtt.sessions.maxBytesPerUser", "64MiB");
+            sometimes("provenance.filters", "data/#", "data/1");
+            if (plan.nodes() > 1) {
+                sometimes("cluster.compareEvery", "10s");
+                sometimes("cluster.replaceAfter", "10s");
+                sometimes("cluster.minorityGrace", "1s", "10s");
+            }
+        }
+    }
+
+    public <T> T set(String key, T value) {
+        values.put(key, String.valueOf(value));
+        return value;
+    }
+
+    @SafeVarargs
+    public final <T> T draw(String key, T... choices) {
+        return set(key, choices[plan.between(key, 0, choices.length - 1)]);
+    }
+
+    public void sometimes(String key, Object... choices) {
+        if (plan.chance("set " + key, 30)) {
+            draw(key, choices);
+        }
+    }
+
+    public Map<String, String> ofNode(int number) {
+        Map<String, String> own = new TreeMap<>(values);
+        if (plan.nodes() > 2 && plan.chance("zones", 30)) {
+            own.put("cluster.zone", "zone-" + number % 3);
+        }
+        return own;
+    }
+
+    @Override
+    public String toString() {
+        return values.toString();
+    }
+}

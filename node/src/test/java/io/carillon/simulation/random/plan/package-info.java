@@ -1,0 +1,2 @@
+/** What a seed draws. */
+package io.carillon.simulation.random.plan;

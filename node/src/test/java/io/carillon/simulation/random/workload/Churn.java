@@ -1,0 +1,47 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.List;
+
+/** Clients leave in every way, stay offline for a while, and take their own sessions over. */
+public final class Churn implements Workload {
+    private static final List<Connection.End> ENDS =
+            List.of(
+                    Connection.End.DISCONNECT,
+                    Connection.End.DISCONNECT_WITH_WILL,
+                    Connection.End.CLOSE,
+                    Connection.End.TAKEOVER);
+
+    private final RunContext run;
+    private final Clients clients;
+
+    public Churn(RunContext run, Clients clients) {
+        this.run = run;
+        this.clients = clients;
+    }
+
+    @Override
+    public void start() {
+        run.repeat(
+                run.plan.pick("churn", 300, 1_000, 2_000),
+                () -> clients.anyVictim().ifPresent(this::leave));
+    }
+
+    private void leave(Client client) {
+        Connection.End how = run.any(ENDS);
+        if (how == Connection.End.DISCONNECT_WITH_WILL && !client.options.version.hasProperties()) {
+            how = Connection.End.CLOSE;
+        }
+        if (client.options.losesSessions && run.world.chance(20)) {
+            client.startOver();
+        }
+        client.goOffline(
+                how,
+                how == Connection.End.TAKEOVER
+                        ? 0
+                        : 10 + run.world.upTo(run.any(List.of(10, 1_000, 14_000))));
+    }
+}

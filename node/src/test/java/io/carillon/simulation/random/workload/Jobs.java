@@ -1,0 +1,179 @@
+package io.carillon.simulation.random.workload;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.shard.DeadLetterQueues;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.QueueModel;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Settings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A work queue with workers that crash, reject and postpone: each job is finished or a dead letter.
+ */
+public final class Jobs implements Workload {
+    private static final String QUEUE = "$queue/jobs";
+
+    private final RunContext run;
+    private final String filter;
+    private final int deliveriesMax;
+    private final QueueModel queue;
+    private final List<Client> workers = new ArrayList<>();
+    private final Inbox finished = new Inbox();
+    private final Set<Integer> failed = new HashSet<>();
+
+    public Jobs(RunContext run, Clients clients) {
+        this.run = run;
+        Settings settings = run.settings;
+        String keys = "workQueues.jobs.";
+        filter = settings.set(keys + "filter", Workload.drawFilter(run.plan, "jobs"));
+        settings.draw(
+                keys + "strategy",
+                "round-robin",
+                "least-loaded",
+                "sticky-topic",
+                "sticky-publisher");
+        settings.draw(keys + "maxInflight", 1, 4, 64);
+        settings.set(keys + "ackTimeout", "5s");
+        settings.sometimes(keys + "retryDelay", "200ms");
+        deliveriesMax = settings.draw(keys + "maxDeliveries", 2, 5);
+        int capacity = settings.draw(keys + "maxMessages", 10, 40, 1_000_000);
+        boolean drops = settings.draw(keys + "whenFull", "reject", "slow", "drop").equals("drop");
+        queue =
+                drops
+                        ? new QueueModel(capacity, Long.MAX_VALUE, false, false)
+                        : QueueModel.LOSSLESS;
+        run.limitedFilters.add(filter);
+        for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
+            Client worker =
+                    clients.clean("worker" + i)
+                            .subscribe("$share/jobs/" + filter, QoS.AT_LEAST_ONCE);
+            worker.options.processingMillis = run.plan.pick(worker + " processing", 0, 20, 200);
+            worker.options.mayBeDisconnected = true;
+            worker.processor = job -> work(worker, job);
+            workers.add(worker);
+        }
+    }
+
+    private @Nullable Puback work(Client worker, Publish packet) {
+        Published job = run.identify(packet.message());
+        if (job != null && run.active && job.number % 60 == 0) {
+            failed.add(job.number);
+            run.trace.add(worker, "fails at", job);
+            return switch (run.world.upTo(worker.options.version.hasProperties() ? 4 : 2)) {
+                case 0 -> null;
+                case 1 -> {
+                    worker.disconnect(Connection.End.RESET);
+                    yield null;
+                }
+                case 2 -> new Puback(packet.packetId(), ReasonCode.UNSPECIFIED_ERROR);
+                default ->
+                        new Puback(
+                                packet.packetId(),
+                                ReasonCode.UNSPECIFIED_ERROR,
+                                null,
+                                UserProperties.of("retry-after", "1"));
+            };
+        }
+        if (job != null) {
+            Delivery delivery = new Delivery(job, job.qos, false, 0, run.now());
+            delivery.finishedAt += worker.connection().impaired ? 10_000 : 0;
+            finished.add(delivery);
+        }
+        return new Puback(packet.packetId());
+    }
+
+    @Override
+    public void start() {
+        run.every(7_000, this::replayDeadLetters);
+        for (Client worker : workers) {
+            run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
+            run.every(
+                    2_500,
+                    () -> {
+                        if (worker.isServed()
+                                && worker.session().subscriptions.periods.stream()
+                                        .allMatch(each -> each.endedAt != NEVER)) {
+                            worker.want(worker.filters.getFirst(), true);
+                        }
+                    });
+        }
+    }
+
+    private void replayDeadLetters() {
+        run.onLeader(QUEUE, shards -> new DeadLetterQueues(shards).read(QUEUE, 0, 100))
+                .thenAccept(
+                        letters -> {
+                            letters.forEach(
+                                    letter ->
+                                            checkCause(run.identify(letter.rejected().message())));
+                            if (!letters.isEmpty()) {
+                                run.findings.reach(RareState.DEAD_LETTER);
+                                run.onLeader(
+                                                QUEUE,
+                                                shards ->
+                                                        new DeadLetterQueues(shards)
+                                                                .replay(
+                                                                        QUEUE,
+                                                                        0,
+                                                                        Long.MAX_VALUE,
+                                                                        false))
+                                        .thenRun(
+                                                () ->
+                                                        run.findings.reach(
+                                                                RareState.DEAD_LETTERS_REPLAYED));
+                            }
+                        });
+    }
+
+    private void checkCause(@Nullable Published job) {
+        if (job != null
+                && !failed.contains(job.number)
+                && workers.stream()
+                                .flatMap(each -> each.connections.stream())
+                                .filter(
+                                        each ->
+                                                each.wasAccepted()
+                                                        && (each.impaired || each.end != null)
+                                                        && each.endedAt + Connection.SILENCE_MILLIS
+                                                                >= job.sentAt)
+                                .count()
+                        < deliveriesMax) {
+            run.findings.report(
+                    Check.P1_LOSS,
+                    job,
+                    "became a dead letter without failing",
+                    deliveriesMax,
+                    "times");
+        }
+    }
+
+    @Override
+    public void check(Findings findings) {
+        DeliveryCheck check = new DeliveryCheck(run, findings, "the work queue", finished);
+        check.onlyRequested(job -> job.matches(filter));
+        check.noLoss(
+                job -> job.matches(filter) && job.expirySeconds == 0,
+                queue,
+                job -> job.matches(filter));
+    }
+}

@@ -1,0 +1,95 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.ConnectionCheck;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A shared group gets each message, and at QoS 2 only one member does. */
+public final class SharedGroups implements Workload {
+    private final RunContext run;
+    private final List<Client> members = new ArrayList<>();
+    private final List<Client> cleanMembers = new ArrayList<>();
+
+    public SharedGroups(RunContext run, Clients clients) {
+        this.run = run;
+        String filter = Workload.drawFilter(run.plan, "group");
+        members.add(
+                clients.persistent("member1")
+                        .subscribe("$share/g/" + filter, Workload.drawQos(run.plan, "member1")));
+        members.add(
+                clients.persistent("member2").subscribe("$share/g/" + filter, QoS.EXACTLY_ONCE));
+        // At QoS 2, a message that was sent to a member would end with its session.
+        members.add(clients.expiring("member3").subscribe("$share/g/" + filter, QoS.AT_LEAST_ONCE));
+        members.forEach(
+                member ->
+                        member.options.processingMillis =
+                                run.plan.pick(member + " processing", 0, 50, 500));
+        if (run.plan.has(Feature.CLEAN_SESSIONS)) {
+            cleanMembers.add(
+                    clients.clean("member4")
+                            .subscribe(
+                                    "$share/h/" + filter, Workload.drawQos(run.plan, "member4")));
+            cleanMembers.add(
+                    clients.clean("member5").subscribe("$share/h/" + filter, QoS.EXACTLY_ONCE));
+        }
+    }
+
+    @Override
+    public void start() {
+        Client member = members.get(1);
+        if (run.plan.has(Feature.CHANGING_SUBSCRIPTIONS)) {
+            run.repeat(2_000, () -> member.want(member.filters.getFirst(), run.world.chance(50)));
+        }
+    }
+
+    @Override
+    public void check(Findings findings) {
+        check(findings, "group g", members, members.getFirst().session().subscriptions::owe);
+        if (!cleanMembers.isEmpty()) {
+            check(
+                    findings,
+                    "group h",
+                    cleanMembers,
+                    message ->
+                            cleanMembers.stream()
+                                            .allMatch(
+                                                    member ->
+                                                            member.session()
+                                                                    .subscriptions
+                                                                    .owe(message))
+                                    && run.timeline.isCalm(
+                                            message.sentAt - ConnectionCheck.AFTERMATH_MILLIS,
+                                            message.routedBy()));
+        }
+    }
+
+    private void check(
+            Findings findings, String name, List<Client> group, Predicate<Published> owed) {
+        Inbox all = new Inbox();
+        Inbox exactlyOnce = new Inbox();
+        group.stream()
+                .flatMap(member -> member.sessions.stream())
+                .flatMap(session -> session.inbox.all().stream())
+                .sorted(Comparator.comparingLong(delivery -> delivery.at))
+                .forEach(all::add);
+        all.all().stream()
+                .filter(delivery -> delivery.qos == QoS.EXACTLY_ONCE)
+                .forEach(exactlyOnce::add);
+        DeliveryCheck check = new DeliveryCheck(run, findings, name, all);
+        check.onlyRequested(message -> message.matches(group.getFirst().filters.getFirst().topics));
+        check.noLoss(owed.and(message -> message.expirySeconds == 0));
+        new DeliveryCheck(run, findings, name, exactlyOnce)
+                .noDuplicates(group.getFirst().options.isPersistent());
+    }
+}

@@ -1,0 +1,129 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Queued;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.QueueModel;
+import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * A sink's real queue. This class stands in for its writer thread, and for a target with outages.
+ */
+public final class Sink implements Workload {
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    private final RunContext run;
+    private final String filter;
+    private final SinkSession session;
+    private final QueueModel queue;
+    private final Inbox target = new Inbox();
+    private final List<Delivery> unconfirmed = new ArrayList<>();
+    private CompletableFuture<?> batch = CompletableFuture.completedFuture(null);
+    private long batchAt;
+    private long position = -1;
+    private long downUntil;
+
+    public Sink(RunContext run) {
+        this.run = run;
+        filter = run.settings.set("sinks.archive.topics", Workload.drawFilter(run.plan, "sink"));
+        run.settings.set("sinks.archive.http.url", "http://127.0.0.1:1/unused");
+        int capacity = run.settings.draw("sinks.archive.queue.maxMessages", 10, 40, 100_000);
+        boolean slows =
+                run.settings.draw("sinks.archive.whenFull", "slow", "slow", "drop").equals("slow");
+        queue =
+                slows
+                        ? QueueModel.LOSSLESS
+                        : new QueueModel(capacity, Long.MAX_VALUE, false, false);
+        session = new SinkSession("archive", 0, 1, "0123456789abcdef", slows, false);
+        run.limitedFilters.add(filter);
+    }
+
+    @Override
+    public void prepare() {
+        run.await(() -> run.onLeader(session.clientId(), shards -> enrol(new SinkQueues(shards))));
+        run.every(
+                300,
+                () -> {
+                    if (run.now() >= downUntil
+                            && (batch.isDone() || run.now() > batchAt + TIMEOUT_MILLIS)) {
+                        batchAt = run.now();
+                        batch =
+                                run.onLeader(
+                                        session.clientId(),
+                                        shards -> forward(new SinkQueues(shards)));
+                    }
+                });
+    }
+
+    private CompletableFuture<SinkSession> enrol(SinkQueues queues) {
+        return queues.enrol(
+                session,
+                List.of(
+                        new Subscription(
+                                TopicFilter.of(filter),
+                                new SubscriptionOptions(
+                                        QoS.EXACTLY_ONCE,
+                                        false,
+                                        true,
+                                        SubscriptionOptions.RetainHandling.NEVER),
+                                0)));
+    }
+
+    private CompletableFuture<?> forward(SinkQueues queues) {
+        return queues.read(session, 0, 50, 1 << 20)
+                .thenCompose(
+                        entries -> {
+                            entries.forEach(this::write);
+                            return entries.isEmpty()
+                                    ? CompletableFuture.completedFuture(true)
+                                    : queues.passedOn(session, entries);
+                        })
+                .thenRun(
+                        () -> {
+                            unconfirmed.forEach(delivery -> delivery.finishedAt = run.now());
+                            unconfirmed.clear();
+                        });
+    }
+
+    /** Like PostgreSQL and Kafka, the target stores its position with the messages. */
+    private void write(Queued entry) {
+        Published message = run.identify(entry.message());
+        if (entry.seq() > position && message != null) {
+            position = entry.seq();
+            run.trace.add("the sink writes", message, "at position", position);
+            unconfirmed.add(new Delivery(message, message.qos, false, 0, run.now()));
+            target.add(unconfirmed.getLast());
+        }
+    }
+
+    @Override
+    public void start() {
+        run.repeat(10_000, () -> downUntil = run.now() + run.world.upTo(8_000));
+    }
+
+    @Override
+    public void check(Findings findings) {
+        Predicate<Published> matches = message -> message.matches(filter);
+        DeliveryCheck check = new DeliveryCheck(run, findings, "the sink", target);
+        check.onlyRequested(matches);
+        check.noDuplicates(true);
+        check.inOrder(
+                message ->
+                        message.transmissions == 1
+                                || !queue.mayHaveBeenFull(run, message, target, matches));
+        check.noLoss(matches, queue, matches);
+    }
+}

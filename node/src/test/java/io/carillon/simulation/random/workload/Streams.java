@@ -1,0 +1,131 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A stream with readers that follow it, and one that reads its history at the end. */
+public final class Streams implements Workload {
+    private final RunContext run;
+    private final Clients clients;
+    private final String filter;
+    private final long ageMillisMax;
+    private final int perTopicMax;
+    private final List<Client> readers = new ArrayList<>();
+    private final Client follower;
+    private boolean gapReported;
+
+    public Streams(RunContext run, Clients clients) {
+        this.run = run;
+        this.clients = clients;
+        filter =
+                run.settings.set("streams.history.filter", Workload.drawFilter(run.plan, "stream"));
+        run.settings.draw("streams.history.partitions", 1, 2, 5);
+        ageMillisMax = run.plan.pick("stream age", 10_000, 86_400_000, 86_400_000, 86_400_000);
+        run.settings.set("streams.history.maxAge", ageMillisMax + "ms");
+        perTopicMax = run.settings.draw("streams.history.maxMessagesPerTopic", 0, 0, 0, 20);
+        follower = read(clients.persistent("follower1"));
+        follower.options.version = MqttVersion.V5;
+        follower.onMessage =
+                publish ->
+                        gapReported |=
+                                !publish.message()
+                                        .properties()
+                                        .without("stream-gap"::equals)
+                                        .equals(publish.message().properties());
+        if (run.plan.has(Feature.CLEAN_SESSIONS)) {
+            clients.clean("follower2").subscribe("$stream/history@-2s/data/0", QoS.AT_LEAST_ONCE);
+        }
+    }
+
+    private Client read(Client reader) {
+        readers.add(
+                reader.subscribe(
+                        "$stream/history@earliest/"
+                                + run.plan.pick(reader + " filter", "#", "data/+", "data/0"),
+                        Workload.drawQos(run.plan, reader.id)));
+        return reader;
+    }
+
+    @Override
+    public void finish() {
+        read(clients.clean("historian")).goOnline();
+    }
+
+    @Override
+    public void check(Findings findings) {
+        for (Client reader : readers) {
+            Inbox inbox = reader.session().inbox;
+            Predicate<Published> matches =
+                    message ->
+                            message.matches(filter)
+                                    && message.matches(reader.filters.getFirst().topics);
+            DeliveryCheck check = new DeliveryCheck(run, findings, reader.id, inbox);
+            check.onlyRequested(matches);
+            check.noDuplicates(true);
+            check.inOrder(message -> message.transmissions == 1 || !isRetentionDue(message, inbox));
+            check.noLoss(
+                    matches.and(
+                            message -> {
+                                if (!isRetentionDue(message, inbox)) {
+                                    return true;
+                                }
+                                findings.reach(RareState.LOSS_BY_RETENTION);
+                                if (reader.equals(follower)
+                                        && !gapReported
+                                        && message.expirySeconds == 0
+                                        && perTopicMax == 0
+                                        && passedAt(message, inbox) < run.now()) {
+                                    findings.report(
+                                            Check.STREAM_GAP,
+                                            reader,
+                                            "missed",
+                                            message,
+                                            "without a stream-gap");
+                                }
+                                return false;
+                            }));
+        }
+    }
+
+    /** When the reader got a later message of the same topic. */
+    private long passedAt(Published message, Inbox inbox) {
+        return inbox.all().stream()
+                .filter(
+                        each ->
+                                each.message.topic.equals(message.topic)
+                                        && each.message.sentAt > message.routedBy())
+                .mapToLong(each -> each.at)
+                .findFirst()
+                .orElse(run.now());
+    }
+
+    private boolean isRetentionDue(Published message, Inbox inbox) {
+        long passedAt = passedAt(message, inbox);
+        return Math.min(message.sentAt + ageMillisMax, message.earliestExpiry())
+                        <= passedAt + run.clockErrorMillis
+                || perTopicMax > 0
+                        && run.messages.stream()
+                                        .filter(
+                                                other ->
+                                                        other.topic.equals(message.topic)
+                                                                && other.sentAt <= passedAt
+                                                                && other.routedBy()
+                                                                        >= message.sentAt)
+                                        .mapToInt(other -> other.transmissions)
+                                        .sum()
+                                > perTopicMax;
+    }
+}

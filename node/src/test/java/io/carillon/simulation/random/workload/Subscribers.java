@@ -1,0 +1,80 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.QueueModel;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.random.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Ordinary subscribers with persistent, clean and expiring sessions. */
+public final class Subscribers implements Workload {
+    private final RunContext run;
+    private final List<Client> subscribers = new ArrayList<>();
+    private final List<Client> changing = new ArrayList<>();
+
+    public Subscribers(RunContext run, Clients clients) {
+        this.run = run;
+        Plan plan = run.plan;
+        add(clients.persistent("sub1"));
+        add(clients.persistent("sub2"));
+        if (plan.has(Feature.CLEAN_SESSIONS)) {
+            add(clients.clean("clean1"));
+            add(clients.clean("clean2"));
+        }
+        if (plan.has(Feature.EXPIRING_SESSIONS)) {
+            add(clients.expiring("expiring"));
+        }
+        if (plan.has(Feature.CHANGING_SUBSCRIPTIONS)) {
+            changing.add(clients.persistent("changing1"));
+            changing.add(clients.clean("changing2"));
+            for (Client client : changing) {
+                client.subscribe("data/1", QoS.of(plan.between(client + " QoS", 0, 2)));
+                client.subscribe("+/0", QoS.EXACTLY_ONCE)
+                        .subscribe("data/0/#", QoS.AT_LEAST_ONCE)
+                        .subscribe("own/" + client, QoS.AT_LEAST_ONCE);
+            }
+            subscribers.addAll(changing);
+            Client greeter = clients.observer("greeter");
+            // The route of a filter that no other client has is newest right after its SUBACK.
+            changing.forEach(
+                    client ->
+                            client.onSubscribed =
+                                    () -> {
+                                        if (run.active && greeter.canPublish()) {
+                                            greeter.publish(
+                                                    run.newMessage(
+                                                            "own/" + client, QoS.AT_LEAST_ONCE, 4));
+                                        }
+                                    });
+        }
+    }
+
+    private void add(Client client) {
+        subscribers.add(
+                client.subscribe(
+                        Workload.drawFilter(run.plan, client.id),
+                        Workload.drawQos(run.plan, client.id)));
+        client.options.processingMillis = run.plan.pick(client + " processing", 0, 0, 0, 20);
+    }
+
+    @Override
+    public void start() {
+        changing.forEach(
+                client ->
+                        run.repeat(
+                                700,
+                                () -> client.want(run.any(client.filters), run.world.chance(50))));
+    }
+
+    @Override
+    public void check(Findings findings) {
+        subscribers.forEach(
+                client -> DeliveryCheck.subscriber(run, findings, client, QueueModel.LOSSLESS));
+    }
+}

@@ -1,0 +1,32 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.plan.Plan;
+
+/** A use of the broker. Its constructor adds its settings and clients. */
+public interface Workload {
+    /** Runs once the nodes are ready, before any client connects. */
+    default void prepare() {}
+
+    /** Begins its activity, which ends with {@link RunContext#active}. */
+    default void start() {}
+
+    /** Runs once all faults are repaired and every publisher has its responses. */
+    default void finish() {}
+
+    /** Judges the history. It is repeated while messages may still be on their way. */
+    default void check(Findings findings) {}
+
+    /** Deletes what it has stored, other than sessions. */
+    default void cleanUp() {}
+
+    /** All receivers share the topics below {@code data}, so that their mechanisms meet. */
+    static String drawFilter(Plan plan, String receiver) {
+        return plan.pick(receiver + " filter", "data/#", "data/+", "data/+", "data/0", "+/1");
+    }
+
+    static QoS drawQos(Plan plan, String receiver) {
+        return plan.pick(receiver + " QoS", QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE, QoS.EXACTLY_ONCE);
+    }
+}
