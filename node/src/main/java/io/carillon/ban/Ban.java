@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
  * @param value a client id, a user name, or an address or network
  * @param untilMillis {@link #FOREVER} for no end
  * @param liftedMillis 0 while it is in force
+ * @param exemptsAdmins added by a lower role, so it must not lock an admin out of the admin API
  */
 public record Ban(
         Kind kind,
@@ -22,7 +23,8 @@ public record Ban(
         String reason,
         long sinceMillis,
         long untilMillis,
-        long liftedMillis) {
+        long liftedMillis,
+        boolean exemptsAdmins) {
     public static final long FOREVER = Long.MAX_VALUE;
 
     private static final int FORMAT = 1;
@@ -72,7 +74,18 @@ public record Ban(
             throw new IllegalArgumentException("the value of a ban must not be empty");
         }
         String canonical = kind == Kind.NETWORK ? Network.parse(value).toString() : value;
-        return new Ban(kind, canonical, reason, sinceMillis, untilMillis, 0);
+        return new Ban(kind, canonical, reason, sinceMillis, untilMillis, 0, false);
+    }
+
+    public Ban exemptingAdmins(boolean exempt) {
+        return new Ban(
+                kind,
+                value,
+                reason,
+                sinceMillis,
+                untilMillis,
+                liftedMillis,
+                exempt && kind == Kind.USER);
     }
 
     /** The same, lifted. */
@@ -83,14 +96,22 @@ public record Ban(
                 reason,
                 sinceMillis,
                 untilMillis,
-                Math.max(nowMillis, sinceMillis + 1));
+                Math.max(nowMillis, sinceMillis + 1),
+                exemptsAdmins);
     }
 
     /** The same, begun late enough to be newer than that one. */
     Ban supersede(@Nullable Ban other) {
         return other == null || isNewerThan(other)
                 ? this
-                : new Ban(kind, value, reason, other.changedMillis() + 1, untilMillis, 0);
+                : new Ban(
+                        kind,
+                        value,
+                        reason,
+                        other.changedMillis() + 1,
+                        untilMillis,
+                        0,
+                        exemptsAdmins);
     }
 
     public boolean isInForce(long nowMillis) {
@@ -122,15 +143,17 @@ public record Ban(
 
     /** As nodes store and tell it. */
     public byte[] toBytes() {
-        return new FieldWriter(USUAL_BYTES)
-                .putByte(FORMAT)
-                .putText(kind.toString())
-                .putText(value)
-                .putText(reason)
-                .putLong(sinceMillis)
-                .putLong(untilMillis)
-                .putLong(liftedMillis)
-                .toBytes();
+        FieldWriter fields =
+                new FieldWriter(USUAL_BYTES)
+                        .putByte(FORMAT)
+                        .putText(kind.toString())
+                        .putText(value)
+                        .putText(reason)
+                        .putLong(sinceMillis)
+                        .putLong(untilMillis)
+                        .putLong(liftedMillis);
+        // Older releases ignore a field at the end.
+        return (exemptsAdmins ? fields.putFlag(true) : fields).toBytes();
     }
 
     /**
@@ -151,7 +174,8 @@ public record Ban(
                         fields.getText(),
                         fields.getLong(),
                         fields.getLong(),
-                        fields.getLong());
+                        fields.getLong(),
+                        !fields.atEnd() && fields.getFlag());
         if (ban.kind == Kind.NETWORK) {
             var _ = Network.parse(ban.value); // else no client could be compared with it
         }

@@ -15,7 +15,7 @@ public final class FilterSets {
     }
 
     /** The filter of the topics that both match for sure; null if there are none. */
-    static @Nullable String intersection(String one, String other) {
+    public static @Nullable String intersection(String one, String other) {
         if (isReserved(one) != isReserved(other)) {
             return null;
         } // [MQTT-4.7.2-1]

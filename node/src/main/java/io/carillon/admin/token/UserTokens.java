@@ -2,6 +2,7 @@ package io.carillon.admin.token;
 
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Caller;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.StoredToken;
 import io.carillon.api.v1.ApiToken;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The API tokens that belong to users. An invalidated token keeps its row, so that applying its
@@ -23,6 +25,15 @@ public record UserTokens(MetadataStore store) {
     /** The valid tokens that publish as a user. */
     public List<ApiToken> of(Set<String> users) {
         return valid(each -> users.contains(each.getToken().getUser()));
+    }
+
+    /** The names of the invalidated tokens that published as a user. */
+    public List<String> invalidated(String user) {
+        return all().stream()
+                .map(StoredToken::getToken)
+                .filter(token -> token.getUser().equals(user) && !token.getInvalidated().isEmpty())
+                .map(ApiToken::getName)
+                .toList();
     }
 
     /** Those of them that were issued for an earlier user of the same name. */
@@ -50,6 +61,31 @@ public record UserTokens(MetadataStore store) {
             }
         }
         return valid(each -> callers.contains("token:" + each.getToken().getName()));
+    }
+
+    /**
+     * A caller's other names. For an API token, those of its original issuer, so that deleting it
+     * does not hide who is behind the tokens that it issued.
+     */
+    List<String> namesBehind(Caller caller) {
+        MetadataRow row =
+                caller.name().startsWith("token:")
+                        ? store.local(StoredTokens.TABLE)
+                                .get(caller.name().substring("token:".length()))
+                        : null;
+        return row == null ? caller.aliases() : originalIssuer(StoredTokens.decode(row));
+    }
+
+    /**
+     * All names of the first issuer in a chain of tokens; empty if an older release did not record
+     * them.
+     */
+    static List<String> originalIssuer(StoredToken token) {
+        return Stream.concat(
+                        Stream.of(token.getToken().getCreatedBy())
+                                .filter(name -> !name.startsWith("token:")),
+                        token.getIssuerAliasesList().stream())
+                .toList();
     }
 
     /** Deletes them below feature level 3, where other nodes would ignore the mark. */

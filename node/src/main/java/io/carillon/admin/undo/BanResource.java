@@ -106,6 +106,7 @@ public record BanResource(Bans bans, InstantSource clock) implements Resource {
     }
 
     private static Ban since(Ban ban, long millis) {
-        return Ban.of(ban.kind(), ban.value(), ban.reason(), millis, ban.untilMillis());
+        return Ban.of(ban.kind(), ban.value(), ban.reason(), millis, ban.untilMillis())
+                .exemptingAdmins(ban.exemptsAdmins());
     }
 }

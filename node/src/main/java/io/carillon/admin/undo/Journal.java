@@ -26,7 +26,7 @@ import java.util.Optional;
 final class Journal {
     private static final int PAGE = MetadataStore.BATCH_ROWS_MAX;
 
-    /** Edits in name order; {@code next} is empty after the last page. */
+    /** {@code next} is empty after the last page. */
     record Page(List<Edit> edits, String next) {}
 
     private final MetadataStore store;
@@ -102,14 +102,12 @@ final class Journal {
 
     /** Consecutive edits of an entry become one. */
     void save(String id, List<Edit> edits) throws Refused {
-        Iterator<Optional<MetadataRow>> earlier =
-                entries.read(edits.stream().map(edit -> id + "/" + edit.entry()).toList())
-                        .iterator();
+        Iterator<Optional<Edit>> earlier = findAll(id, edits).iterator();
         List<MetadataWrite> values = new ArrayList<>();
         List<MetadataWrite> writes = new ArrayList<>();
         for (Edit edit : edits) {
             ByteString before =
-                    decode(id, edit.section(), earlier.next())
+                    earlier.next()
                             .filter(first -> first.after().equals(edit.before()))
                             .orElse(edit)
                             .before();
@@ -139,6 +137,33 @@ final class Journal {
             decode(id, section, Optional.of(row)).ifPresent(edits::add);
         }
         return new Page(edits, page.next());
+    }
+
+    /** The edits of these sections in all changes after this one, oldest first. */
+    Page laterEdits(String id, List<Section> sections, String after) throws Refused {
+        MetadataStore.Page page = entries.scan("", after.isEmpty() ? id + "0" : after, PAGE);
+        List<Edit> edits = new ArrayList<>();
+        for (MetadataRow row : page.rows()) {
+            String[] key = row.key().split("/", 2);
+            for (Section section : sections) {
+                if (key[1].startsWith(section.entry(""))) {
+                    decode(key[0], section, Optional.of(row)).ifPresent(edits::add);
+                }
+            }
+        }
+        return new Page(edits, page.next());
+    }
+
+    /** For each of the edits, this change's edit of the same entry. */
+    List<Optional<Edit>> findAll(String id, List<Edit> edits) throws Refused {
+        Iterator<Optional<MetadataRow>> rows =
+                entries.read(edits.stream().map(edit -> id + "/" + edit.entry()).toList())
+                        .iterator();
+        List<Optional<Edit>> found = new ArrayList<>();
+        for (Edit edit : edits) {
+            found.add(decode(id, edit.section(), rows.next()));
+        }
+        return found;
     }
 
     /** Deletes expired changes, then the oldest ones while there are too many entries. */

@@ -68,7 +68,7 @@ public final class Recording {
     }
 
     /** Records all edits of the current call, under this description. */
-    static Recording complete(String description) {
+    public static Recording complete(String description) {
         Recording recording = CURRENT.get();
         recording.description = description;
         return recording;

@@ -1,6 +1,7 @@
 package io.carillon.admin.undo;
 
 import com.google.protobuf.ByteString;
+import io.carillon.api.Refused;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -13,7 +14,21 @@ import java.util.stream.Stream;
  * @param skipped receives the reason if something is not reverted
  */
 public record Reversal(
-        Edit edit, ByteString current, boolean oldSecrets, Consumer<String> skipped) {
+        Edit edit,
+        ByteString current,
+        boolean oldSecrets,
+        LaterChanges later,
+        Consumer<String> skipped) {
+    public static final String SUPERSEDED =
+            "its secret was replaced or revoked later; undo its latest deletion instead, or name it with --only and add --old-secrets";
+
+    /** Like {@link #exact}, for an entry with a secret. */
+    public ByteString exactUnlessSuperseded() throws Refused {
+        return current.isEmpty() && edit.after().isEmpty() && later.supersede(edit)
+                ? skip(SUPERSEDED)
+                : exact();
+    }
+
     /** The old value, unless the entry has changed since. */
     public ByteString exact() {
         if (current.equals(edit.after())) {

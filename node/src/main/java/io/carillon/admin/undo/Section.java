@@ -30,7 +30,7 @@ public enum Section {
         return label;
     }
 
-    String entry(String name) {
+    public String entry(String name) {
         return label + "." + name;
     }
 

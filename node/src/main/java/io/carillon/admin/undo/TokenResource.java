@@ -45,8 +45,8 @@ record TokenResource(Rows rows) implements Resource {
     }
 
     @Override
-    public ByteString revert(Reversal reversal) {
-        ByteString old = reversal.exact();
+    public ByteString revert(Reversal reversal) throws Refused {
+        ByteString old = reversal.exactUnlessSuperseded();
         if (old.isEmpty() || old.equals(reversal.current())) {
             return old;
         }

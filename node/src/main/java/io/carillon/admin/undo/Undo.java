@@ -29,6 +29,7 @@ final class Undo {
     private final Map<Section, Resource> resources;
     private final UndoChangeRequest request;
     private final @Nullable Selector only;
+    private final LaterChanges later;
     private final UndoReport report = new UndoReport();
 
     Undo(Journal journal, Map<Section, Resource> resources, UndoChangeRequest request)
@@ -36,6 +37,7 @@ final class Undo {
         this.journal = journal;
         this.resources = resources;
         this.request = request;
+        later = new LaterChanges(journal, request);
         only = request.hasOnly() ? Selector.parse(request.getOnly()) : null;
     }
 
@@ -122,6 +124,7 @@ final class Undo {
                                             edit,
                                             current,
                                             request.getOldSecrets(),
+                                            later,
                                             reason -> report.skip(edit, reason))));
             if (undo.changes()) {
                 edits.add(undo);

@@ -33,7 +33,9 @@ final class UndoReport {
     }
 
     void skip(Edit edit, String reason) {
-        response.setSkipped(response.getSkipped() + 1);
+        if (!skipped.contains(edit.entry())) {
+            response.setSkipped(response.getSkipped() + 1);
+        }
         if (response.getWarningsCount() < LISTED_MAX) {
             response.addWarnings(edit.entry() + ": " + reason);
         }

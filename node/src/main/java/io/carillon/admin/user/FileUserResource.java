@@ -2,6 +2,7 @@ package io.carillon.admin.user;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageOrBuilder;
+import io.carillon.admin.token.UserTokens;
 import io.carillon.admin.undo.Edit;
 import io.carillon.admin.undo.Recording;
 import io.carillon.admin.undo.Resource;
@@ -10,6 +11,7 @@ import io.carillon.admin.undo.Section;
 import io.carillon.api.Refused;
 import io.carillon.auth.stored.StoredUser;
 import java.util.List;
+import java.util.Optional;
 
 /** Reverts removals from the password file, and the passwords that an apply set there. */
 record FileUserResource(UserRepository users) implements Resource {
@@ -30,6 +32,14 @@ record FileUserResource(UserRepository users) implements Resource {
     }
 
     @Override
+    public Optional<String> parent(Edit edit) {
+        // Without its row, the user would return without its restrictions.
+        return edit.after().isEmpty()
+                ? Optional.of(Section.USERS.entry(edit.name()))
+                : Optional.empty();
+    }
+
+    @Override
     public ByteString revert(Reversal reversal) throws Refused {
         if (users.file().isEmpty()) {
             return reversal.skip("this node has no auth.passwords.file");
@@ -37,9 +47,15 @@ record FileUserResource(UserRepository users) implements Resource {
         if (reversal.isUpdate() && !reversal.oldSecrets()) {
             return reversal.skip(UserResource.NEW_PASSWORD);
         }
-        return users.read(reversal.edit().name()).row().hashes().isEmpty()
-                ? reversal.exact()
-                : reversal.skip("a stored user has this name now; remove it first");
+        String name = reversal.edit().name();
+        if (!users.read(name).row().hashes().isEmpty()) {
+            return reversal.skip("a stored user has this name now; remove it first");
+        }
+        List<String> tokens = new UserTokens(users.store()).invalidated(name);
+        if (reversal.current().isEmpty() && !tokens.isEmpty()) {
+            reversal.skipped().accept("its API tokens " + tokens + " stay invalid; issue new ones");
+        }
+        return reversal.exactUnlessSuperseded();
     }
 
     @Override

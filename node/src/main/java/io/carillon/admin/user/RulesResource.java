@@ -10,6 +10,7 @@ import io.carillon.admin.undo.Section;
 import io.carillon.api.Refused;
 import io.carillon.api.acl.CommonRules;
 import io.carillon.api.v1.UserGroup;
+import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.metadata.MetadataStore;
@@ -41,15 +42,20 @@ record RulesResource(MetadataStore store, boolean global) implements Resource {
         StoredGroup before = decode(reversal.edit().before());
         StoredGroup after = decode(reversal.edit().after());
         StoredGroup now = decode(reversal.current());
-        return ByteString.copyFrom(
+        StoredGroup merged =
                 new StoredGroup(
-                                Reversal.field(before.disabled(), after.disabled(), now.disabled()),
-                                Reversal.field(
-                                        before.description(),
-                                        after.description(),
-                                        now.description()),
-                                Reversal.items(before.rules(), after.rules(), now.rules()))
-                        .encode());
+                        Reversal.field(before.disabled(), after.disabled(), now.disabled()),
+                        Reversal.field(
+                                before.description(), after.description(), now.description()),
+                        RuleMerge.revert(
+                                before.rules(), after.rules(), now.rules(), reversal.skipped()));
+        return RuleMerge.widens(effective(before), effective(now), effective(merged))
+                ? reversal.skip(RuleMerge.WIDENS)
+                : ByteString.copyFrom(merged.encode());
+    }
+
+    static List<RuleSpec> effective(StoredGroup group) {
+        return RuleMerge.effective(group.rules(), group.disabled());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.undo.Recording;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Audit;
 import io.carillon.api.access.Caller;
@@ -48,6 +49,10 @@ final class UserImport {
 
     ImportUsersResponse run() throws Refused {
         users.requireAvailable();
+        if (request.getUpdate()) {
+            // Unlike a single password reset, this can lock out a fleet by mistake.
+            var _ = Recording.complete("ImportUsers");
+        }
         List<ImportedUser> lines = new ArrayList<>(request.getUsersList());
         if (lines.isEmpty() == request.getData().isEmpty()) {
             throw UserChecks.invalid("send either a CSV or JSON Lines file as data, or users");
@@ -184,8 +189,7 @@ final class UserImport {
 
     private boolean restricts(String group) {
         MetadataRow row = users.store().local(AccessTables.GROUPS).get(group);
-        StoredGroup stored = StoredGroup.decode(row == null ? null : row.value());
-        return stored.disabled() || stored.rules().stream().anyMatch(rule -> !rule.allows());
+        return StoredGroup.decode(row == null ? null : row.value()).restricts();
     }
 
     private void commit(List<Change> changes) throws Refused {

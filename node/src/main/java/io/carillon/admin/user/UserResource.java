@@ -8,8 +8,12 @@ import io.carillon.admin.undo.Reversal;
 import io.carillon.admin.undo.Rows;
 import io.carillon.admin.undo.Section;
 import io.carillon.api.Refused;
+import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredUser;
+import io.carillon.metadata.MetadataRow;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reverts stored users. */
@@ -28,23 +32,54 @@ record UserResource(UserRepository users) implements Resource {
     }
 
     @Override
-    public ByteString revert(Reversal reversal) {
-        Edit edit = reversal.edit();
+    public ByteString revert(Reversal reversal) throws Refused {
+        ByteString reverted;
         if (reversal.isUpdate()) {
-            return encode(merge(reversal));
+            reverted = merge(reversal);
+        } else if (reversal.edit().after().isEmpty() && !reversal.current().isEmpty()) {
+            reverted = recreated(reversal);
+        } else {
+            reverted = reversal.exactUnlessSuperseded();
         }
-        if (edit.after().isEmpty() && !reversal.current().isEmpty()) {
-            // An export without hashes was applied since, which leaves only the secret to restore.
-            StoredUser now = decode(reversal.current());
-            StoredUser old = decode(edit.before());
-            if (now.hashes().isEmpty() || now.hashes().equals(old.hashes())) {
-                return encode(now.hashes().isEmpty() ? withSecrets(now, old) : now);
+        List<String> memberOf = decode(reversal.current()).groups();
+        for (String group : decode(reverted).groups()) {
+            if (!memberOf.contains(group)
+                    && !users.store().local(AccessTables.GROUPS).containsKey(group)
+                    && reversal.later().lostRestrictions(group)) {
+                return reversal.skip(
+                        "the group "
+                                + group
+                                + ", which restricted it, was deleted; restore that first");
             }
         }
-        return reversal.exact();
+        return reverted;
     }
 
-    private static StoredUser merge(Reversal reversal) {
+    /**
+     * An export without hashes may have been applied since, which leaves only the secret to
+     * restore.
+     */
+    private ByteString recreated(Reversal reversal) throws Refused {
+        StoredUser now = decode(reversal.current());
+        StoredUser old = decode(reversal.edit().before());
+        if (!now.hashes().isEmpty()) {
+            return now.hashes().equals(old.hashes()) ? reversal.current() : reversal.exact();
+        }
+        // An ACL file may have rules for any group.
+        if (!old.groups().containsAll(now.groups())
+                || !RuleMerge.gains(effective(old), effective(now)).isEmpty()) {
+            return reversal.exact();
+        }
+        if (reversal.later().supersede(reversal.edit())) {
+            return reversal.skip(Reversal.SUPERSEDED);
+        }
+        if (!now.groups().equals(old.groups()) || !now.rules().equals(old.rules())) {
+            reversal.skipped().accept("it was created again, and keeps its new groups and rules");
+        }
+        return encode(withSecrets(now, old));
+    }
+
+    private ByteString merge(Reversal reversal) throws Refused {
         StoredUser before = decode(reversal.edit().before());
         StoredUser after = decode(reversal.edit().after());
         StoredUser now = decode(reversal.current());
@@ -56,15 +91,41 @@ record UserResource(UserRepository users) implements Resource {
                                         before.description(),
                                         after.description(),
                                         now.description()))
-                        .withRules(Reversal.items(before.rules(), after.rules(), now.rules()));
-        if (before.hashes().equals(after.hashes()) || !now.hashes().equals(after.hashes())) {
-            return merged;
+                        .withRules(
+                                RuleMerge.revert(
+                                        before.rules(),
+                                        after.rules(),
+                                        now.rules(),
+                                        reversal.skipped()));
+        if (!now.equals(after)
+                && RuleMerge.widens(effective(before), effective(now), effective(merged))) {
+            return reversal.skip(RuleMerge.WIDENS);
         }
-        if (reversal.oldSecrets() || before.hashes().isEmpty() || after.hashes().isEmpty()) {
-            return withSecrets(merged, before);
+        if (before.hasSecretsOf(after) || before.hasSecretsOf(now)) {
+            return encode(merged);
         }
-        reversal.skipped().accept(NEW_PASSWORD);
-        return merged;
+        if (!now.hashes().equals(after.hashes())) {
+            reversal.skipped().accept("it keeps the password that was set later");
+        } else if (after.hashes().isEmpty() && reversal.later().supersede(reversal.edit())) {
+            reversal.skipped().accept(Reversal.SUPERSEDED);
+        } else if (reversal.oldSecrets() || before.hashes().isEmpty() || after.hashes().isEmpty()) {
+            return encode(withSecrets(merged, before));
+        } else {
+            reversal.skipped().accept(NEW_PASSWORD);
+        }
+        return encode(merged);
+    }
+
+    /** Its own rules and the current ones of its groups. */
+    private List<RuleSpec> effective(StoredUser user) {
+        List<RuleSpec> rules = new ArrayList<>(RuleMerge.effective(user.rules(), user.disabled()));
+        for (String group : user.groups()) {
+            MetadataRow row = users.store().local(AccessTables.GROUPS).get(group);
+            if (row != null) {
+                rules.addAll(RulesResource.effective(StoredGroup.decode(row.value())));
+            }
+        }
+        return rules;
     }
 
     @Override

@@ -24,4 +24,9 @@ public record StoredGroup(boolean disabled, String description, List<RuleSpec> r
         AccessTables.putRules(out, rules);
         return out.toBytes();
     }
+
+    /** Whether leaving it can widen a member's access. */
+    public boolean restricts() {
+        return disabled || rules.stream().anyMatch(rule -> !rule.allows());
+    }
 }

@@ -69,4 +69,8 @@ public record StoredUser(
         return new StoredUser(
                 hashes, previousHashes, overlapEndMillis, groups, disabled, description, next);
     }
+
+    public boolean hasSecretsOf(StoredUser other) {
+        return hashes.equals(other.hashes) && previousHashes.equals(other.previousHashes);
+    }
 }

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +156,78 @@ final class UndoTest {
         assertTrue(accepts("bare", "old"));
         assertFalse(accepts("reset", "old"));
         assertFalse(accepts("thief", "old"));
+    }
+
+    @Test
+    void anImportOfSeveralBatchesIsUndoneAsAWhole() throws IOException {
+        String fleet =
+                IntStream.range(0, 1_001)
+                        .mapToObj(i -> "pump-" + i + "\n")
+                        .collect(Collectors.joining("", "name\n", ""));
+        http("POST users-import?generateSecrets=true", "name\npump-0\npump-1000\n");
+        String before = export();
+        Path file = Files.writeString(directory.resolve("fleet.csv"), fleet);
+        run(
+                0,
+                "999 created, 2 updated",
+                "user import " + file + " --update --generate " + directory.resolve("secrets"));
+        String change = id(run(0, "user import", "history"));
+        run(1, "2 skipped", "undo " + change);
+        run(0, "Reverted 2", "undo --old-secrets " + change);
+        assertEquals(before, export());
+
+        http("POST users-import?generateSecrets=true&update=true", "name\npump-0\npump-1000\n");
+        http("POST users/pump-0/password", "{generateSecret: true}");
+        run(
+                1,
+                "pump-0: it keeps the password that was set later",
+                "undo --old-secrets " + id(run(0, "ImportUsers", "history")));
+    }
+
+    @Test
+    void anOldDeletionRevivesNoSupersededSecret() throws IOException {
+        apply(
+                0,
+                "2 changes",
+                "{users: {a: {password: leaked}}, tokens: {t: {role: admin}}}",
+                "--issue-tokens");
+        String pruned = id(apply(0, "2 changes", "{users: {}, tokens: {}}", "--prune"));
+        run(0, "Reverted 2", "undo " + pruned);
+        http("POST users/a/password", "{generateSecret: true}");
+        http("DELETE users/a", "");
+        http("DELETE tokens/t", "");
+        run(1, "Reverted 0.*2 skipped", "undo --old-secrets " + pruned);
+        assertFalse(accepts("a", "leaked"));
+        run(0, "Reverted 1", "undo --old-secrets --only=users.a " + pruned);
+        assertTrue(accepts("a", "leaked"));
+    }
+
+    @Test
+    void anUndoGrantsNoAccessThatNeverExisted() throws IOException {
+        apply(
+                0,
+                "3 changes",
+                "{groups: {all: {rules: [{allow: all, topics: ['#']}]}, jail: {rules: [{deny: all, topics: [x]}]}}, users: {a: {groups: [all, jail]}}}",
+                "");
+        String left = id(apply(0, "1 change", "users: {a: {groups: [jail]}}", ""));
+        String freed = id(apply(0, "1 change", "users: {a: {}}", ""));
+        run(1, "never existed", "undo " + left);
+        run(0, "Reverted 1", "undo " + freed);
+        run(0, "Reverted 1", "undo " + left);
+
+        String pruned = id(apply(0, "3 changes", "{users: {}, groups: {}}", "--prune"));
+        run(1, "group jail", "undo users.a");
+        run(0, "Reverted 3", "undo " + pruned);
+        http("DELETE users/a", "");
+        http("DELETE groups/jail", "");
+        run(1, "group jail", "undo users.a");
+
+        String guarded =
+                id(apply(0, "1 change", "acl: {rules: [{deny: all, topics: [x/ann]}]}", ""));
+        run(0, "added", "acl allow publish x/%u");
+        run(1, "never existed", "undo " + guarded);
+        apply(0, "1 change", "acl: {rules: [{deny: all, topics: [x/ann, y]}]}", "");
+        run(1, "rewritten later", "undo " + guarded);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.carillon.api.cli;
 
 import io.carillon.api.Refused;
 import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.manifest.ChangeScope;
 import io.carillon.api.users.Spreadsheets;
 import io.carillon.api.users.UserImportReport;
 import io.carillon.api.users.UserList;
@@ -67,6 +68,8 @@ final class UserImportCommand implements Callable<Integer> {
 
     private final UserImportReport report = new UserImportReport();
     private final List<ImportedUser> batch = new ArrayList<>();
+    private final ChangeScope change = new ChangeScope();
+    private @Nullable String changeId;
     private int passwords;
     private long bytes;
     private boolean secretsFileCreated;
@@ -136,9 +139,12 @@ final class UserImportCommand implements Callable<Integer> {
             return;
         }
         saveSecrets(List.of()); // fails before any secret could be lost
+        if (update && !dryRun && changeId == null) {
+            changeId = change.begin(parent.ctl.calls(), "user import " + file);
+        }
         try {
             ImportUsersResponse done =
-                    UserServiceGrpc.newBlockingStub(parent.ctl.calls())
+                    UserServiceGrpc.newBlockingStub(change.attach(parent.ctl.calls()))
                             .importUsers(
                                     ImportUsersRequest.newBuilder()
                                             .addAllUsers(batch)

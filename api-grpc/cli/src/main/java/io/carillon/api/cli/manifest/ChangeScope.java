@@ -9,7 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 
-/** Makes the calls of an apply one change in the cluster's history. */
+/** Makes the calls of an apply or import one change in the cluster's history. */
 public final class ChangeScope {
     private final Metadata headers = new Metadata();
 
