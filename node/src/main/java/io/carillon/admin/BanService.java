@@ -6,6 +6,7 @@ import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.admin.undo.BanResource;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Role;
 import io.carillon.api.between.TakeBan;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
@@ -37,7 +38,7 @@ public final class BanService extends BanServiceImplBase {
 
     /** Handles the changes that nodes at feature level 1 send. */
     public static void register(Handlers handlers, Bans bans) {
-        handlers.onCommand(TakeBan.class, change -> apply(bans, change));
+        handlers.onCommand(TakeBan.class, change -> apply(bans, change, false));
     }
 
     @Override
@@ -104,12 +105,13 @@ public final class BanService extends BanServiceImplBase {
                         .setLift(lift)
                         .build();
         return bans.isReplicated()
-                ? apply(bans, change)
+                ? apply(bans, change, Reply.caller().role() != Role.ADMIN)
                 : nodes.ask(change).understood().refusals().keySet();
     }
 
-    private static List<String> apply(Bans bans, TakeBan change) throws Refused {
-        Ban ban = parse(change.getBan(), change.getNowMillis());
+    private static List<String> apply(Bans bans, TakeBan change, boolean exemptsAdmins)
+            throws Refused {
+        Ban ban = parse(change.getBan(), change.getNowMillis()).exemptingAdmins(exemptsAdmins);
         BanResource.record(bans, ban, change.getLift());
         if (!change.getLift()) {
             return MetadataCalls.await(bans.add(ban));

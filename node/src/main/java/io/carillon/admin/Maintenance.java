@@ -3,6 +3,7 @@ package io.carillon.admin;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Audit;
 import io.carillon.api.between.MakeBackup;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.Configuration;
@@ -56,7 +57,7 @@ public record Maintenance(
 
     void setLogLevel(LogLevel wanted) throws Refused {
         try {
-            LogLevels.set(wanted.getLogger(), wanted.getLevel());
+            LogLevels.setSparing(Audit.loggerName(), wanted.getLogger(), wanted.getLevel());
         } catch (IllegalArgumentException e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }

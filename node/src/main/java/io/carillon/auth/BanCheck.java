@@ -16,6 +16,11 @@ public interface BanCheck {
     /** Why a user is not let in, for the log; null if it is. */
     @Nullable String ofUser(String userName);
 
+    /** Whether the user is banned even if it has the admin role. */
+    default boolean bansAdmin(String userName) {
+        return ofUser(userName) != null;
+    }
+
     /** Nobody. */
     BanCheck NONE =
             new BanCheck() {

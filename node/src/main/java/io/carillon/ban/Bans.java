@@ -269,6 +269,12 @@ public final class Bans implements BanCheck, AutoCloseable {
         return describe(index.find(Ban.Kind.USER, userName));
     }
 
+    @Override
+    public boolean bansAdmin(String userName) {
+        Ban ban = index.find(Ban.Kind.USER, userName);
+        return ban != null && !ban.exemptsAdmins();
+    }
+
     private static @Nullable String describe(@Nullable Ban ban) {
         return ban == null ? null : ban.value() + " is banned: " + ban.reason();
     }

@@ -66,6 +66,16 @@ public final class LogLevels {
         context().getLogger(name).setLevel(wanted.isEmpty() ? null : Level.valueOf(wanted));
     }
 
+    /** Like {@link #set}, but a parent's level does not silence the {@code spared} logger. */
+    public static synchronized void setSparing(String spared, String logger, String level) {
+        Logger kept = context().getLogger(spared);
+        boolean enabled = kept.isInfoEnabled();
+        set(logger, level);
+        if (enabled && !kept.isInfoEnabled() && !logger.equals(spared)) {
+            kept.setLevel(Level.INFO);
+        }
+    }
+
     private static LoggerContext context() {
         return (LoggerContext) LoggerFactory.getILoggerFactory();
     }

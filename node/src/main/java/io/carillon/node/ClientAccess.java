@@ -339,8 +339,9 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     }
 
     /** Whether a user name is banned or revoked. */
-    boolean isLockedOut(String user) {
-        return bans.ofUser(user) != null || stored.policy().isRevoked(user);
+    boolean isLockedOut(String user, boolean admin) {
+        return (admin ? bans.bansAdmin(user) : bans.ofUser(user) != null)
+                || stored.policy().isRevoked(user);
     }
 
     StoredAccess stored() {

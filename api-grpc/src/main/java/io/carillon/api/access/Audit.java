@@ -119,6 +119,10 @@ public final class Audit {
                 .log();
     }
 
+    public static String loggerName() {
+        return LOG.getName();
+    }
+
     /** Whether the event comes from {@link #changed}. */
     public static boolean isNameList(AuditEvent event) {
         return event.getDetails().startsWith(NAME_LIST);

@@ -1,7 +1,10 @@
 package io.carillon.api.server;
 
 import com.google.protobuf.Message;
+import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Audit;
+import io.carillon.api.access.Role;
 import io.carillon.api.between.MakeBackup;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.v1.BackupProgress;
@@ -49,10 +52,17 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
             SetLogLevelRequest request, StreamObserver<SetLogLevelResponse> caller) {
         Reply.one(
                 caller,
-                () ->
-                        SetLogLevelResponse.newBuilder()
-                                .addAllNodes(some(request.getNode(), request).answers().keySet())
-                                .build());
+                () -> {
+                    if (request.getLevel().getLogger().equals(Audit.loggerName())
+                            && Reply.caller().role() != Role.ADMIN) {
+                        throw new Refused(
+                                Code.PERMISSION_DENIED,
+                                "changing the level of the audit log needs the role admin");
+                    }
+                    return SetLogLevelResponse.newBuilder()
+                            .addAllNodes(some(request.getNode(), request).answers().keySet())
+                            .build();
+                });
     }
 
     @Override

@@ -115,7 +115,7 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
             next.getTokenBuilder().clearInvalidated().setCreatedBy(Reply.caller().name());
             next.clearIssuerAliases();
             if (store.features().allows(Capability.TOKEN_ISSUER_ALIASES)) {
-                next.addAllIssuerAliases(Reply.caller().aliases());
+                next.addAllIssuerAliases(new UserTokens(store).namesBehind(Reply.caller()));
             }
         }
         if (newSecret || !request.getUser().equals(before.getToken().getUser())) {

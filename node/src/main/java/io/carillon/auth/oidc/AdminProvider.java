@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,19 +46,21 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
 
     private static final int SIGN_ONS_MAX = 32;
 
+    /** The banned and revoked users. Only an admin's ban applies to an admin. */
+    public interface Lockouts {
+        boolean test(String user, boolean admin);
+    }
+
     private final OidcConfig config;
     private final TokenVerifier tokens;
     private final TokenPolicy policy;
-    private final Predicate<String> lockedOut;
+    private final Lockouts lockedOut;
     private final InstantSource clock;
     private final Optional<CodeFlow> flow;
     private final Semaphore signOns = new Semaphore(SIGN_ONS_MAX);
 
     public AdminProvider(
-            OidcConfig config,
-            TokenVerifier tokens,
-            Predicate<String> lockedOut,
-            InstantSource clock)
+            OidcConfig config, TokenVerifier tokens, Lockouts lockedOut, InstantSource clock)
             throws AuthException {
         if (config.clientSecretFile().isPresent()) {
             var _ = ClientSecret.read(config.clientSecretFile().get());
@@ -173,7 +174,7 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         Role role = role(claims, name);
         Caller.Credentials credentials =
                 () -> {
-                    requireCurrent(names, signature, expiry);
+                    requireCurrent(names, role == Role.ADMIN, signature, expiry);
                     return role;
                 };
         return new Caller(name, credentials.currentRole(), address, credentials)
@@ -208,10 +209,10 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
                                                 .formatted(name, claim)));
     }
 
-    private void requireCurrent(List<String> names, Proof signature, Instant expiry)
+    private void requireCurrent(List<String> names, boolean admin, Proof signature, Instant expiry)
             throws Refused {
         for (String name : names) {
-            if (lockedOut.test(name) || lockedOut.test(PREFIX + name)) {
+            if (lockedOut.test(name, admin) || lockedOut.test(PREFIX + name, admin)) {
                 throw new Refused(
                         Code.UNAUTHENTICATED,
                         "the user " + name + " is banned or revoked; ask an admin for access");

@@ -1,9 +1,11 @@
 package io.carillon.admin.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.carillon.logging.LogLevels;
 import io.carillon.testing.TokenIssuer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +116,54 @@ final class AdminProviderTest extends AccessFixture {
         command("first, second", "user revoke id-7");
         assertEquals(401, caller(first).status());
         assertEquals(401, caller(second).status());
+    }
+
+    @Test
+    void deletingAnIntermediateTokenDoesNotHideTheIssuer() throws Exception {
+        String last = issue("last", issue("first", provider.sign(person("admins"))));
+        command("revoked", "token revoke first");
+        command("last", "user revoke id-7");
+        assertEquals(401, caller(last).status());
+    }
+
+    @Test
+    void anOperatorNeitherLocksOutAnAdminNorSilencesTheAuditLog() throws Exception {
+        String session = signOn(provider::sign).json().get("token").getAsString();
+        String operator =
+                "Authorization: Bearer "
+                        + node.send(
+                                        "PUT tokens/op",
+                                        "{role: operate}",
+                                        "Authorization: Bearer " + session)
+                                .json()
+                                .get("secret")
+                                .getAsString();
+        for (String name : List.of("ana", "sso:ana", "id-7")) {
+            assertEquals(
+                    200,
+                    node.send(
+                                    "POST BanService/AddBan",
+                                    "{ban: {kind: USER, value: '" + name + "'}}",
+                                    operator)
+                            .status());
+        }
+        assertEquals(200, caller(session).status());
+        assertEquals(200, signOn(provider::sign).status());
+        caller(person("cn=support")).assertProblem(401, "banned");
+        assertTrue(login("ana", provider.sign(person("admins").audience("mqtt"))).isError());
+
+        String setLevel = "POST MaintenanceService/SetLogLevel";
+        node.send(setLevel, "{level: {logger: io.carillon.api.server.Audit, level: OFF}}", operator)
+                .assertProblem(403, "audit log");
+        try (AuditLines audit = new AuditLines()) {
+            LogLevels.set("io.carillon.api", "INFO");
+            LogLevels.set("io.carillon.api.server.Audit", "");
+            node.send(setLevel, "{level: {logger: io.carillon.api, level: OFF}}", operator);
+            audit.expect("SetLogLevel.*OFF.*OK.*");
+        } finally {
+            LogLevels.set("io.carillon.api", "");
+            LogLevels.set("io.carillon.api.server.Audit", "");
+        }
     }
 
     private String issue(String name, String bearer) throws IOException {

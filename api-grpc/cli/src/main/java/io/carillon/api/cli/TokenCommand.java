@@ -99,7 +99,7 @@ final class TokenCommand {
     void list() {
         ListTokensResponse found = stub().listTokens(ListTokensRequest.getDefaultInstance());
         Table table =
-                new Table("!TOKEN", "ROLE", "USER", "EXPIRES", "-CREATED", "-BY", "DESCRIPTION");
+                new Table("!TOKEN", "ROLE", "USER", "EXPIRES", "-CREATED", "!BY", "DESCRIPTION");
         for (ApiToken token : found.getTokensList()) {
 
             table.row(
