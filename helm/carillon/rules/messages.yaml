@@ -89,6 +89,17 @@ groups:
           panel: Clients and traffic / Rejected
           runbook: "Check for a full sink, protected queue or retained store. CarillonMessagesRefused replaces this alert if it continues."
 
+      - alert: CarillonPublishesDenied
+        expr: sum by (job) (increase(carillon_publishes_refused_total{cause="not-authorized"}[15m])) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The ACL denies messages"
+          description: "About {{ $value | printf `%.0f` }} messages were denied in the last 15 minutes. MQTT 3.x and QoS 0 publishers get no error."
+          panel: Clients and traffic / Rejected
+          runbook: "Find the client and topic in the log, then correct the topic or the rule."
+
       - alert: CarillonAcknowledgementsSlow
         expr: >-
           histogram_quantile(0.99, sum by (job, node, le) (rate(carillon_acknowledgement_seconds_bucket[10m]))) > 1

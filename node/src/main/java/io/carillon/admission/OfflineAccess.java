@@ -3,7 +3,9 @@ package io.carillon.admission;
 import io.carillon.auth.Access;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
+import io.carillon.auth.SparkplugAuthorizer;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.PublishRights;
@@ -73,10 +75,23 @@ public record OfflineAccess(Access access) {
                     case RETAINED -> PublishEntry.RETAINED_REPLAY;
                 };
         return lockedOut == null
-                ? atItsListener(
-                        author,
-                        each -> Admission.whyPublish(entry, access, each, topic, qos, retain))
+                ? atItsListener(author, each -> whyAdmitted(entry, each, topic, qos, retain))
                 : new AccessDecision(false, lockedOut);
+    }
+
+    /**
+     * A Sparkplug certificate needs the permission for its birth, which has QoS 0 and is not
+     * retained.
+     */
+    private AccessDecision whyAdmitted(
+            PublishEntry entry, Identity author, Topic topic, QoS qos, boolean retain) {
+        AccessDecision decision = Admission.whyPublish(entry, access, author, topic, qos, retain);
+        Topic birth = SparkplugTopics.originalOf(topic);
+        return birth != null
+                        && entry == PublishEntry.RETAINED_REPLAY
+                        && decision.equals(SparkplugAuthorizer.BROKER_ONLY)
+                ? access.whyPublish(author, birth, QoS.AT_MOST_ONCE, false)
+                : decision;
     }
 
     private @Nullable String whyLockedOut(Identity client) {

@@ -10,6 +10,9 @@ import io.carillon.mqtt.packet.Topic;
  */
 @AnyThread
 public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthorizer {
+    public static final AccessDecision BROKER_ONLY =
+            new AccessDecision(false, "only the broker publishes Sparkplug certificates");
+
     @Override
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         return SparkplugTopics.originalOf(topic) == null
@@ -20,7 +23,7 @@ public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthori
     public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         return SparkplugTopics.originalOf(topic) == null
                 ? rules.whyPublish(identity, topic, qos, retain)
-                : new AccessDecision(false, "only the broker publishes Sparkplug certificates");
+                : BROKER_ONLY;
     }
 
     @Override

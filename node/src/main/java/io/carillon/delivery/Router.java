@@ -49,6 +49,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final ShardDelivery shardDelivery;
     private final DelaySettings delays;
     private final boolean sparkplug;
+    private final BooleanSupplier certificateAuthors;
     private final StreamCatalog catalog;
     private final Provenance provenance;
     private final BooleanSupplier trustsSelections;
@@ -72,6 +73,7 @@ public final class Router implements MessageRouter, ShardRouter {
             ShardFeatures features) {
         this.delays = features.delayed();
         this.sparkplug = features.sparkplug();
+        this.certificateAuthors = features.gate(Capability.SPARKPLUG_AUTHORS);
         this.provenance = features.provenance();
         this.catalog = features.streams();
         this.trie = trie;
@@ -127,10 +129,7 @@ public final class Router implements MessageRouter, ShardRouter {
         both.seal();
     }
 
-    /**
-     * It has QoS 1 so that it survives a failover, and no author, whose ACL would not allow its
-     * topic.
-     */
+    /** It has QoS 1 so that it survives a failover. */
     private Publication certificateOf(Publication birth, Topic topic) {
         Message sent = birth.message();
         PublishSequence sequence = birth.sequence();
@@ -150,7 +149,7 @@ public final class Router implements MessageRouter, ShardRouter {
                                 PublishSequence.source(sequence.session(), 0),
                                 sequence.number(),
                                 sequence.repeat()),
-                null,
+                certificateAuthors.getAsBoolean() ? birth.principal() : null,
                 Publication.Source.BROKER);
     }
 

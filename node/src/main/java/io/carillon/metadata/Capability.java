@@ -45,6 +45,8 @@ public enum Capability {
 
     /** Messages between nodes carry the attempt of a publisher that resends. */
     PUBLISH_ATTEMPTS(FeatureLevel.V4),
+    /** Older releases would withhold a Sparkplug certificate that has an author. */
+    SPARKPLUG_AUTHORS(FeatureLevel.V4),
     ;
 
     private final int level;

@@ -9,6 +9,7 @@ import io.carillon.net.connect.ConnectedStage;
 import io.carillon.net.connect.OpenConnections;
 import io.carillon.net.connection.ConnectionInfo;
 import io.carillon.net.connection.ConnectionState;
+import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.publish.PublishTarget;
@@ -93,6 +94,10 @@ public final class ConnectionAdmin {
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.supplyAsync(
                         () -> client.state(like), client.deliveryLoop().loop());
+    }
+
+    public List<DenialHistory.Entry> denials() {
+        return open.denials().entries();
     }
 
     /** Why the last connection of a client is gone; null if it has not had one here lately. */

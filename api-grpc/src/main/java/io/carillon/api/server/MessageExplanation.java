@@ -1,6 +1,7 @@
 package io.carillon.api.server;
 
 import io.carillon.api.between.MessagePath;
+import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
 import io.carillon.api.v1.Step;
@@ -62,6 +63,17 @@ final class MessageExplanation {
 
     private void publisherIsAway() {
         String publisher = asked.getPublisher();
+        for (Decision each : paths.recent()) {
+            if (each.getOutcome().equals("not-authorized")
+                    && each.getClientId().equals(publisher)) {
+                add(
+                        "authorization",
+                        Outcome.STOPS,
+                        "the publisher has disconnected, and its messages were " + each.getText(),
+                        "Check the topic that the publisher uses, and its ACL rules");
+                return;
+            }
+        }
         add(
                 "authorization",
                 Outcome.UNKNOWN,

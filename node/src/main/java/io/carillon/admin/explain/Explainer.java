@@ -84,6 +84,7 @@ public final class Explainer {
         Steps steps = new Steps(node);
         publisher(asked, steps, path);
         receiver(asked, steps, path);
+        deniedPublishes(asked, steps, path);
         new AccessSteps(access, shards, steps).retained(asked.topic());
         if (path.getLeadsShard()) { // so that only one node adds them
             new FeatureSteps(shards.features(), steps).add(sent.topic());
@@ -122,6 +123,20 @@ public final class Explainer {
                             : "Check the ACL rules for user " + user(state));
         }
         recent(id, asked.topic(), state.decisions(), path);
+    }
+
+    private void deniedPublishes(ExplainedMessage asked, Steps steps, MessagePath.Builder path) {
+        String topic = DropRecord.shortened(asked.topic().name());
+        for (var denial : new DeniedPublishes(node, connections, access).find(asked)) {
+            if (asked.publisher() == null || !denial.getTopic().equals(topic)) {
+                steps.changes(
+                        AUTHORIZATION,
+                        "earlier messages were " + denial.getText(),
+                        "Check the topic that the publisher uses, and its ACL rules");
+            } else if (!path.getHasPublisher()) {
+                path.addRecent(denial);
+            }
+        }
     }
 
     private void receiver(ExplainedMessage asked, Steps steps, MessagePath.Builder path)

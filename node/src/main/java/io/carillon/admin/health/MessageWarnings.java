@@ -47,6 +47,13 @@ final class MessageWarnings {
                         "Messages dropped in the last hour ({subject}): {value}.",
                         "Find the subscriber with carillonctl session list --sort bytes, and the limit or rule with carillonctl explain."),
                 warning(
+                        "CarillonPublishesDenied",
+                        metric("carillon_publishes_refused_total", "cause", "not-authorized")
+                                .increase(ofMinutes(15))
+                                .above(0),
+                        "Messages that the ACL denied in the last 15 minutes: {value}. MQTT 3.x and QoS 0 publishers get no error.",
+                        "Find the client and topic in the log, then correct the topic or the rule."),
+                warning(
                         "CarillonQos0Dropped",
                         metric("carillon_dropped_total", "cause", "slow-reader", "no-leader-qos0")
                                 .increase(ofMinutes(1))

@@ -2,6 +2,8 @@ package io.carillon.auth.acl;
 
 import java.util.Collections;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ClientSelector(
         Set<String> users, Set<String> clients, Set<String> groups, boolean anonymous) {
+    private static final int LISTED_MAX = 20;
+
     static final ClientSelector EVERYBODY = new ClientSelector(Set.of(), Set.of(), Set.of(), false);
     static final ClientSelector ANONYMOUS = new ClientSelector(Set.of(), Set.of(), Set.of(), true);
 
@@ -34,6 +38,36 @@ record ClientSelector(
                 && isOneOf(users, subject.userName())
                 && isOneOf(clients, subject.clientId())
                 && (groups.isEmpty() || !Collections.disjoint(groups, subject.groups()));
+    }
+
+    /** Whom a listed rule is for, with its further conditions. */
+    String describe(String conditions) {
+        String all =
+                and(
+                        anonymous ? "anonymous clients" : "",
+                        named("user", users),
+                        named("group", groups),
+                        named("client", clients),
+                        conditions);
+        return ", for " + (all.isEmpty() ? "everyone" : all);
+    }
+
+    static String and(String... conditions) {
+        return Stream.of(conditions)
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(" and "));
+    }
+
+    /** Empty without names. */
+    static String named(String kind, Set<String> names) {
+        String more =
+                names.size() > LISTED_MAX ? " or " + (names.size() - LISTED_MAX) + " more" : "";
+        return names.isEmpty()
+                ? ""
+                : names.stream()
+                        .sorted()
+                        .limit(LISTED_MAX)
+                        .collect(Collectors.joining(" or ", kind + " ", more));
     }
 
     private static boolean isOneOf(Set<String> names, @Nullable String name) {

@@ -1,13 +1,13 @@
 package io.carillon.auth.acl;
 
 import io.carillon.auth.acl.OrderedRule.Action;
+import io.carillon.auth.acl.OrderedRule.Condition;
 import io.carillon.auth.acl.OrderedRule.Match;
 import io.carillon.auth.acl.OrderedRule.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Mosquitto's evaluation of an {@code acl_file}: every subscription is granted, a user's own rules
@@ -18,11 +18,12 @@ final class MosquittoOrder {
 
     static Policy of(String file, List<Rule> rules) {
         List<OrderedRule> ordered = new ArrayList<>();
-        ordered.add(implicit(true, Action.SUBSCRIBE, _ -> true));
+        ordered.add(implicit(true, Action.SUBSCRIBE, new Condition(_ -> true, "")));
         add(rules, false, ordered);
         // No pattern applies to a client with + or # in its name or ID.
-        ordered.add(implicit(false, Action.PUBLISH, Request::hasWildcardName));
-        ordered.add(implicit(false, Action.RECEIVE, Request::hasWildcardName));
+        Condition wildcardName = new Condition(Request::hasWildcardName, "wildcard-in-name");
+        ordered.add(implicit(false, Action.PUBLISH, wildcardName));
+        ordered.add(implicit(false, Action.RECEIVE, wildcardName));
         add(rules, true, ordered);
         return new OrderedRules(file, Map.of(), ordered, false);
     }
@@ -55,8 +56,7 @@ final class MosquittoOrder {
                 false);
     }
 
-    private static OrderedRule implicit(
-            boolean allows, Action action, Predicate<Request> condition) {
+    private static OrderedRule implicit(boolean allows, Action action, Condition condition) {
         return new OrderedRule(
                 0, allows, action, ClientSelector.EVERYBODY, null, Match.FILTER, condition, false);
     }

@@ -20,9 +20,16 @@ record OrderedRule(
         ClientSelector who,
         @Nullable FilterTemplate filter,
         Match match,
-        Predicate<Request> condition,
+        Condition condition,
         boolean isDefault) {
-    static final Predicate<Request> ALWAYS = _ -> true;
+    static final Condition ALWAYS = new Condition(_ -> true, "");
+
+    /** A requirement, and how listings show it. */
+    record Condition(Predicate<Request> predicate, String text) {
+        boolean test(Request request) {
+            return predicate.test(request);
+        }
+    }
 
     /** What a client attempts. */
     enum Action {

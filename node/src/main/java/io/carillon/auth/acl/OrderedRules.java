@@ -145,7 +145,8 @@ final class OrderedRules implements Policy {
 
     @Override
     public Stream<String> describe() {
-        return rules.stream().map(this::text);
+        return rules.stream()
+                .map(rule -> text(rule) + rule.who().describe(rule.condition().text()));
     }
 
     private String text(OrderedRule rule) {

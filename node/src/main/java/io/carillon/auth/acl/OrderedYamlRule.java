@@ -1,6 +1,7 @@
 package io.carillon.auth.acl;
 
 import io.carillon.auth.acl.OrderedRule.Action;
+import io.carillon.auth.acl.OrderedRule.Condition;
 import io.carillon.auth.acl.OrderedRule.Match;
 import io.carillon.auth.acl.OrderedRule.Request;
 import io.carillon.auth.acl.Yaml.Fields;
@@ -62,7 +63,7 @@ final class OrderedYamlRule {
                     case "including-dollar" -> Match.INCLUDING_DOLLAR;
                     default -> Match.FILTER;
                 };
-        Predicate<Request> condition = condition();
+        Condition condition = condition();
         List<FilterTemplate> filters = filters(allows);
         List<OrderedRule> rules = new ArrayList<>();
         for (Action action : actions) {
@@ -117,18 +118,20 @@ final class OrderedYamlRule {
         return filters;
     }
 
-    private Predicate<Request> condition() {
+    private Condition condition() {
         if (Stream.of("when", "qos", "userPrefix", "clientPrefix").noneMatch(fields::has)) {
             return OrderedRule.ALWAYS;
         }
-        Predicate<Request> condition =
-                switch (fields.choice(
+        String when =
+                fields.choice(
                         "when",
                         "always",
                         "retained",
                         "not-retained",
                         "wildcard-in-filter",
-                        "wildcard-in-name")) {
+                        "wildcard-in-name");
+        Predicate<Request> condition =
+                switch (when) {
                     case "retained" -> Request::retain;
                     case "not-retained" -> request -> !request.retain();
                     case "wildcard-in-filter" -> Request::hasWildcardTopic;
@@ -136,7 +139,8 @@ final class OrderedYamlRule {
                     default -> _ -> true;
                 };
         Set<QoS> levels = EnumSet.noneOf(QoS.class);
-        for (String level : fields.names("qos")) {
+        Set<String> qos = fields.names("qos");
+        for (String level : qos) {
             if (level.matches("[012]")) {
                 levels.add(QoS.of(Integer.parseInt(level)));
             } else {
@@ -145,11 +149,19 @@ final class OrderedYamlRule {
         }
         Set<String> users = fields.names("userPrefix");
         Set<String> clients = fields.names("clientPrefix");
-        return condition.and(
-                request ->
-                        (levels.isEmpty() || levels.contains(request.qos()))
-                                && hasPrefix(request.subject().userName(), users)
-                                && hasPrefix(request.subject().clientId(), clients));
+        String text =
+                ClientSelector.and(
+                        ClientSelector.named("user prefix", users),
+                        ClientSelector.named("client prefix", clients),
+                        ClientSelector.named("QoS", qos),
+                        when.equals("always") ? "" : when);
+        return new Condition(
+                condition.and(
+                        request ->
+                                (levels.isEmpty() || levels.contains(request.qos()))
+                                        && hasPrefix(request.subject().userName(), users)
+                                        && hasPrefix(request.subject().clientId(), clients)),
+                text);
     }
 
     private static boolean hasPrefix(@Nullable String name, Set<String> prefixes) {

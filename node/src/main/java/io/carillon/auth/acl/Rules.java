@@ -69,7 +69,8 @@ final class Rules implements Policy {
 
     @Override
     public Stream<String> describe() {
-        return all.stream().map(rule -> decision(rule.allows(), rule).by());
+        return all.stream()
+                .map(rule -> decision(rule.allows(), rule).by() + rule.who().describe(""));
     }
 
     @Override

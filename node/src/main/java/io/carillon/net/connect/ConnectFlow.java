@@ -25,6 +25,8 @@ import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.DenialHistory.Action;
+import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Stage;
@@ -224,6 +226,14 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     "dropping the will of client {}: it may not publish to {}",
                     agreed.clientId(),
                     will.message().topic());
+            connection.denied(
+                    new Attempt(
+                            Action.WILL,
+                            agreed.clientId(),
+                            identity.userName(),
+                            will.message().topic().name()),
+                    null,
+                    denial::cause);
             will = null;
         }
         String user = identity.userName();
@@ -343,6 +353,16 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     @Override
     public Packet closingPacket(ReasonCode reason, String cause) {
         connection.count(NetCount.CONNECTS_REFUSED);
+        if (negotiated != null) {
+            String user =
+                    accepted == null
+                            ? negotiated.connect().userName()
+                            : accepted.identity().userName();
+            connection.denied(
+                    new Attempt(Action.CONNECT, negotiated.clientId(), user, ""),
+                    null,
+                    () -> cause);
+        }
         if (reason == ReasonCode.SERVER_UNAVAILABLE || reason == ReasonCode.SERVER_BUSY) {
             connection.count(NetCount.CONNECTS_UNAVAILABLE);
         }
@@ -374,7 +394,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         return negotiated == null
                 ? null
                 : new DisconnectHistory.Ending(
-                        negotiated.clientId(), false, reason, cause, nowMillis);
+                        negotiated.clientId(), null, false, reason, cause, nowMillis);
     }
 
     @Override

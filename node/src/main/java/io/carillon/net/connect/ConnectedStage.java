@@ -475,7 +475,8 @@ public final class ConnectedStage implements Stage {
 
     @Override
     public DisconnectHistory.Ending ending(ReasonCode reason, String cause, long nowMillis) {
-        return new DisconnectHistory.Ending(client.id(), true, reason, cause, nowMillis);
+        return new DisconnectHistory.Ending(
+                client.id(), client.identity().userName(), true, reason, cause, nowMillis);
     }
 
     /** How it stands, and what that message would meet. */

@@ -3,6 +3,7 @@ package io.carillon.net.connect;
 import io.carillon.auth.AssignedClientId;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DisconnectHistory;
 import java.util.Map;
 import java.util.Objects;
@@ -15,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections that are open, and those of clients that were let in by their ids. */
 @AnyThread
-public final class OpenConnections implements ClientConnection.CloseListener {
+public final class OpenConnections implements ClientConnection.Registry {
     private final Set<ClientConnection> all;
     private final Map<String, ConnectedStage> clients;
     private final DisconnectHistory disconnectHistory;
+    private final DenialHistory denials;
     private final UserQuota users;
     private final Consumer<String> letIn;
     private final RandomGenerator random;
@@ -30,6 +32,7 @@ public final class OpenConnections implements ClientConnection.CloseListener {
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new DisconnectHistory(),
+                new DenialHistory(),
                 new UserQuota(connectionsPerUserMax),
                 letIn,
                 random);
@@ -39,12 +42,14 @@ public final class OpenConnections implements ClientConnection.CloseListener {
             Set<ClientConnection> all,
             Map<String, ConnectedStage> clients,
             DisconnectHistory disconnectHistory,
+            DenialHistory denials,
             UserQuota users,
             Consumer<String> letIn,
             RandomGenerator random) {
         this.all = all;
         this.clients = clients;
         this.disconnectHistory = disconnectHistory;
+        this.denials = denials;
         this.users = users;
         this.letIn = letIn;
         this.random = random;
@@ -53,7 +58,7 @@ public final class OpenConnections implements ClientConnection.CloseListener {
     /** The same ones, for those that may connect as often as they like. */
     public OpenConnections unguarded() {
         return new OpenConnections(
-                all, clients, disconnectHistory, new UserQuota(0), _ -> {}, random);
+                all, clients, disconnectHistory, denials, new UserQuota(0), _ -> {}, random);
     }
 
     String assignClientId() {
@@ -97,6 +102,11 @@ public final class OpenConnections implements ClientConnection.CloseListener {
 
     void remove(String clientId, ConnectedStage stage) {
         clients.remove(clientId, stage);
+    }
+
+    @Override
+    public DenialHistory denials() {
+        return denials;
     }
 
     /** Why clients are gone. */

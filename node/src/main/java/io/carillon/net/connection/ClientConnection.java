@@ -1,5 +1,7 @@
 package io.carillon.net.connection;
 
+import io.carillon.admission.Principals;
+import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
@@ -19,6 +21,7 @@ import io.carillon.net.listen.channel.WebOrigin;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
+import io.carillon.record.Principal;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
@@ -30,6 +33,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +58,7 @@ public final class ClientConnection implements Watcher.Party {
     private final ListenerInfo listener;
     private final EventLoopDelivery deliveryLoop;
     private final ChannelHandlerContext context;
-    private final CloseListener closeListener;
+    private final Registry registry;
     private final PacketDecoder decoder;
     private final Input input;
     private final Outbound out;
@@ -79,10 +83,12 @@ public final class ClientConnection implements Watcher.Party {
     /** 1 once somebody told it to close. */
     private volatile int toldToClose;
 
-    /** Hears once that a connection is closed. */
-    public interface CloseListener {
+    /** Keeps what outlives a connection. */
+    public interface Registry {
         /** The ending is null if the client never said who it is. */
         void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending);
+
+        DenialHistory denials();
     }
 
     public ClientConnection(
@@ -91,12 +97,12 @@ public final class ClientConnection implements Watcher.Party {
             EventLoopDelivery deliveryLoop,
             ChannelHandlerContext context,
             Function<ClientConnection, Stage> firstStage,
-            CloseListener closeListener) {
+            Registry registry) {
         this.broker = broker;
         this.listener = listener;
         this.deliveryLoop = deliveryLoop;
         this.context = context;
-        this.closeListener = closeListener;
+        this.registry = registry;
         this.decoder = new PacketDecoder(broker.decoderLimits(), broker.clock(), Side.SERVER);
         this.input = new Input(decoder);
         this.out = new Outbound(context, deliveryLoop, broker);
@@ -210,6 +216,23 @@ public final class ClientConnection implements Watcher.Party {
             watcher.packet(this, false, packet);
         }
         return written;
+    }
+
+    /** Records a denial for operators; {@code publisher} lets explain check a publish again. */
+    public void denied(
+            DenialHistory.Attempt attempt, @Nullable Identity publisher, Supplier<String> cause) {
+        registry.denials()
+                .add(
+                        attempt,
+                        broker.clock().millis(),
+                        () ->
+                                new DenialHistory.Details(
+                                        address(),
+                                        cause.get(),
+                                        publisher == null
+                                                ? Principal.ANONYMOUS
+                                                : Principals.ofAuthor(broker.access(), publisher),
+                                        broker.access().generation()));
     }
 
     /** The client does not get something, or may not do it. */
@@ -561,7 +584,7 @@ public final class ClientConnection implements Watcher.Party {
 
     private void end(ReasonCode reason, String cause) {
         closed = true;
-        closeListener.closed(this, stage.ending(reason, cause, broker.clock().millis()));
+        registry.closed(this, stage.ending(reason, cause, broker.clock().millis()));
         deliveryLoop.counts().increment(NetCount.CONNECTIONS_CLOSED);
         if (slowReader != null) {
             slowReader.stop();

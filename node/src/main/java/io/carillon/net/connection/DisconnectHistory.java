@@ -20,7 +20,12 @@ public final class DisconnectHistory {
      * @param atMillis in milliseconds since the epoch
      */
     public record Ending(
-            String clientId, boolean accepted, ReasonCode reason, String cause, long atMillis) {}
+            String clientId,
+            @Nullable String user,
+            boolean accepted,
+            ReasonCode reason,
+            String cause,
+            long atMillis) {}
 
     private final Deque<Ending> newestFirst = new ArrayDeque<>();
 

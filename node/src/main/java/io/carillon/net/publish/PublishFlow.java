@@ -8,6 +8,7 @@ import io.carillon.admission.Denial;
 import io.carillon.admission.Principals;
 import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
+import io.carillon.auth.AccessDecision;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Packet;
@@ -20,6 +21,8 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.DenialHistory.Action;
+import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.loop.NetCount;
@@ -37,6 +40,8 @@ import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -249,7 +254,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.id(),
                 client.attachment(),
                 null,
-                packet.retain()
+                isRetained(packet)
                                 || broker.sessions().recordsPublishers()
                                 || admission.delays().appliesTo(packet.message().topic())
                         ? principal(packet)
@@ -307,6 +312,24 @@ public final class PublishFlow implements AckQueue.Sink {
         connection.count(NetCount.PUBLISHES_NOT_AUTHORIZED);
         connection.decided(
                 packet.message().topic().name(), packet.qos(), DropRecord.Reason.NOT_AUTHORIZED);
+        Supplier<AccessDecision> why =
+                () ->
+                        Admission.whyPublish(
+                                broker.access(),
+                                client.identity(),
+                                packet.message().topic(),
+                                packet.qos(),
+                                packet.retain());
+        connection.denied(
+                new Attempt(
+                        Action.PUBLISH,
+                        client.id(),
+                        Objects.requireNonNullElse(client.identity().userName(), ""),
+                        packet.message().topic().name(),
+                        packet.qos(),
+                        packet.retain()),
+                client.identity(),
+                () -> why.get().by());
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.info(
@@ -314,13 +337,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     client.id(),
                     connection.address(),
                     packet.message().topic(),
-                    Admission.whyPublish(
-                                    broker.access(),
-                                    client.identity(),
-                                    packet.message().topic(),
-                                    packet.qos(),
-                                    packet.retain())
-                            .inBrackets());
+                    why.get().inBrackets());
         }
         if (!packet.qos().acknowledged()) {
             return;
@@ -422,8 +439,12 @@ public final class PublishFlow implements AckQueue.Sink {
 
     /** Only retained and delayed messages are authorized again later. */
     private Principal principal(Publish packet) {
-        return packet.retain() || packet.message().topic().isReserved()
+        return isRetained(packet) || packet.message().topic().isReserved()
                 ? Principals.ofAuthor(broker.access(), client.identity())
                 : client.principal();
+    }
+
+    private boolean isRetained(Publish packet) {
+        return packet.retain() || broker.features().shards().isBirth(packet.message().topic());
     }
 }

@@ -20,6 +20,8 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.DenialHistory.Action;
+import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.loop.NetCount;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
@@ -118,6 +120,13 @@ public final class SubscribeFlow {
         return new SubscribeCommand(1, items, leaderSupportsIt);
     }
 
+    private void denied(Action action, TopicFilter filter, String cause) {
+        connection.denied(
+                new Attempt(action, client.id(), client.identity().userName(), filter.text()),
+                null,
+                () -> cause);
+    }
+
     private SubscribeCommand.Item noted(Subscribe.Request request, SubscribeCommand.Item outcome) {
         if (outcome instanceof SubscribeCommand.Refused) {
             connection.decided(
@@ -164,19 +173,21 @@ public final class SubscribeFlow {
         QoS qos = allowed(filter, options.maximumQos().min(broker.limits().maximumQos()));
         if (qos == null) {
             connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
+            AccessDecision decision =
+                    broker.access().whySubscribe(client.identity(), filter, QoS.AT_MOST_ONCE);
+            denied(Action.SUBSCRIBE, filter, decision.by());
             LOG.info(
                     "client {} at {} may not subscribe to {}{}",
                     client.id(),
                     connection.address(),
                     filter,
-                    broker.access()
-                            .whySubscribe(client.identity(), filter, QoS.AT_MOST_ONCE)
-                            .inBrackets());
+                    decision.inBrackets());
             return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
         }
         WorkQueueSpec queue = broker.features().shards().workQueues().joinedBy(filter);
         if (queue != null) {
             if (!mayWork(client.identity(), queue.config())) {
+                denied(Action.SUBSCRIBE, filter, queue.config().exclusion());
                 connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
                 LOG.info(
                         "client {} at {} may not subscribe to {}: it is not in the work queue's workers.users or workers.groups",
@@ -240,6 +251,7 @@ public final class SubscribeFlow {
         for (TopicFilter filter : filters) {
             AccessDecision decision = broker.access().whyUnsubscribe(client.identity(), filter);
             if (!decision.allowed()) {
+                denied(Action.UNSUBSCRIBE, filter, decision.by());
                 LOG.info(
                         "client {} at {} may not unsubscribe from {}{}",
                         client.id(),

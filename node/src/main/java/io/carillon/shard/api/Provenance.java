@@ -61,7 +61,7 @@ public record Provenance(List<String> filters, InstantSource clock) {
     public RetainedRow verify(RetainedRow row) {
         Message message = row.message();
         Author author = row.author();
-        // A Sparkplug certificate names its publisher, but is stored without an author.
+        // An older Sparkplug certificate names its publisher, but has no stored author.
         if (!appliesTo(message.topic())
                 || (author == null && SparkplugTopics.originalOf(message.topic()) != null)) {
             return row;

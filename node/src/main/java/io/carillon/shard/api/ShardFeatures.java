@@ -1,6 +1,8 @@
 package io.carillon.shard.api;
 
 import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.SparkplugTopics;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.stream.StreamCatalog;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -101,5 +103,10 @@ public record ShardFeatures(
     /** For a part that needs only one capability. */
     public BooleanSupplier gate(Capability capability) {
         return () -> allows(capability);
+    }
+
+    /** Whether a message to this topic is also retained as a Sparkplug certificate. */
+    public boolean isBirth(Topic topic) {
+        return sparkplug && SparkplugTopics.certificateOf(topic) != null;
     }
 }

@@ -144,6 +144,9 @@ public record ShardSettings(
 
     /** Whether a message's publisher must be known beyond routing. */
     public boolean needsPrincipal(Topic topic, boolean retain) {
-        return retain || recordsPublishers() || features.delayed().appliesTo(topic);
+        return retain
+                || features.isBirth(topic)
+                || recordsPublishers()
+                || features.delayed().appliesTo(topic);
     }
 }

@@ -39,6 +39,7 @@ final class WarningRulesTest {
                     MetadataStale | metadata_stale_shards=1
                     MessagesDropped | queue_left_total:outcome:dropped-no-group-member=0+1
                     Qos0Dropped | dropped_total:cause:slow-reader=0+1
+                    PublishesDenied | publishes_refused_total:cause:not-authorized=0+1
                     CopiesDiffer | shards_diverged_total=1
                     ShardsWithoutQuorum | cluster_shards_without_quorum=2
                     StoreFailed | store_failed=1

@@ -361,6 +361,17 @@ final class AlertDrillsIT extends AccessFixture {
     }
 
     @Test
+    void aDeniedPublishWarns() throws Exception {
+        start("cluster.shards=1");
+        ok("PATCH access", "{'denyByDefault':true}");
+        try (UserClient client = connect(null, null)) {
+            drill.hold(10).quiet(10);
+            assertFalse(client.publishes("typo"));
+        }
+        drill.hold(5).fired(2, "PublishesDenied").hold(15).quiet(3).verify(folder);
+    }
+
+    @Test
     void aSkippedJobIsNoLoss() throws Exception {
         start("workQueues.q.filter=jobs/#");
         ok("POST publish/jobs/large?qos=1", "x".repeat(1_000));

@@ -42,7 +42,7 @@ final class SignOnClaimsTest {
                         .oidc()
                         .orElseThrow();
         verifier = new TokenVerifier(config.tokens(), () -> now, Optional.empty(), () -> {});
-        admins = new AdminProvider(config, verifier, "banned"::equals, () -> now);
+        admins = new AdminProvider(config, verifier, (user, _) -> user.equals("banned"), () -> now);
     }
 
     private void issue(Map<String, Object> claims, String nonce) {

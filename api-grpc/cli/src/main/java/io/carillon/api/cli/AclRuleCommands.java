@@ -183,7 +183,7 @@ final class AclRuleCommands {
     }
 
     static Table table(List<AclRule> rules) {
-        Table table = new Table(">RULE", "EFFECT", "ACTION", "!TOPICS", "ONLY");
+        Table table = new Table(">RULE", "EFFECT", "ACTION", "!TOPICS", "!ONLY");
         int number = 0;
         for (AclRule rule : rules) {
             List<String> limits = new ArrayList<>();
