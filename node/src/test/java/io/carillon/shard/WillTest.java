@@ -81,6 +81,17 @@ class WillTest {
     }
 
     @Test
+    void aWillForASharedGroupLeavesNoRow() {
+        watcher.unsubscribe("will");
+        watcher.take();
+        watcher.subscribe("$share/g/will", QoS.EXACTLY_ONCE);
+        TestClient.connect(node, "t", TRANSIENT.will("will", "bye", 0)).vanish();
+        assertEquals(BYE, wills());
+        watcher.endSession();
+        node.assertEmptyStore();
+    }
+
+    @Test
     void theWillOfATransientClientIsNotPublishedAfterACrashOnceItWas() {
         TestClient.connect(node, "t", TRANSIENT.will("will", "bye", 0)).vanish();
         assertEquals(BYE, wills());

@@ -35,9 +35,13 @@ public record StoredSelection(ShardContext shard) {
 
     /** Deletes the row of a will, and the selection that it may have. */
     static ShardRecord willRemoved(long session) {
-        byte[] key = Keys.packetId(session, key(WILL));
+        // Storing a selection also writes the newest number, under packet identifier 0.
         return new ShardRecord.SessionRemoved(
-                session, List.of(new ShardRecord.RowChange(Spaces.INBOUND, key, null)));
+                session, List.of(deletion(session, 0), deletion(session, key(WILL))));
+    }
+
+    private static ShardRecord.RowChange deletion(long session, int packetId) {
+        return new ShardRecord.RowChange(Spaces.INBOUND, Keys.packetId(session, packetId), null);
     }
 
     SharedSelection ofWill(long session, Topic topic) {
