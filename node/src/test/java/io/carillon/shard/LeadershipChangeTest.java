@@ -57,6 +57,7 @@ import io.carillon.topic.Match;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -270,6 +271,30 @@ class LeadershipChangeTest {
         others.answer();
         run();
         assertNull(found());
+    }
+
+    @Test
+    void anUnansweredReattachCallDoesNotKeepALostShardInMemory() {
+        subscribe("anna", attach("anna"), FILTER);
+        run();
+        others.slow = true;
+        log.pause();
+        log.resume();
+        run();
+        WeakReference<Subscriber> session =
+                new WeakReference<>(Objects.requireNonNull(found()).chunks()[0][0].subscriber());
+        Runnable unanswered = others.waiting.removeLast();
+        log.lose();
+        run();
+        others.answer();
+        clock.advanceMillis(60_000);
+        run();
+        for (int i = 0; i < 10 && session.get() != null; i++) {
+            System.gc();
+        }
+        assertNull(session.get());
+        unanswered.run();
+        run();
     }
 
     @Test

@@ -6,8 +6,11 @@ import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,10 @@ public final class ReattachBarrier {
     private final List<AttachRequest> waiting = new ArrayList<>();
     private final Set<String> clientsWaiting = new HashSet<>();
     private final List<Runnable> afterwards = new ArrayList<>();
+
+    /** Cleared at the end: a call that is never answered must not keep the sessions in memory. */
+    private AtomicReference<@Nullable Runnable> onAnswer = new AtomicReference<>();
+
     private int calls;
     private boolean over;
 
@@ -45,8 +52,13 @@ public final class ReattachBarrier {
         int call = ++calls;
         over = false;
         answered.accept(false);
+        AtomicReference<@Nullable Runnable> pending =
+                new AtomicReference<>(() -> shard.later(() -> answered(call)));
+        onAnswer = pending;
         shard.routeAnnouncer()
-                .awaitReattach(shard.number(), () -> shard.later(() -> answered(call)));
+                .awaitReattach(
+                        shard.number(),
+                        () -> Optional.ofNullable(pending.get()).ifPresent(Runnable::run));
         shard.schedule(TakeoverBarrier.millisMax(shard), () -> timeOut(call));
     }
 
@@ -104,6 +116,7 @@ public final class ReattachBarrier {
     /** Nobody is let in here any more: those who wait are told so. */
     public void end(ReasonCode reason, String cause) {
         over = true;
+        onAnswer.set(null);
         afterwards.clear();
         taken().forEach(each -> each.channel().refused(reason, cause));
     }
