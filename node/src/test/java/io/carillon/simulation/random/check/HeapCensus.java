@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.check;
 
+import io.carillon.topic.LiveMatch;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -40,7 +41,8 @@ final class HeapCensus {
             references(
                     next.object,
                     (field, value) -> {
-                        if (value != null && seen.add(value)) {
+                        // A LiveMatch is a cache of fixed size.
+                        if (value != null && !(value instanceof LiveMatch) && seen.add(value)) {
                             pending.add(new Found(value, field, next));
                         }
                     });
