@@ -58,6 +58,8 @@ listeners:
       #clientAuth: none
       # Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked
       #clientCrl: clients-crl.pem # example
+      # Keep trusting the certificates in the CA file outside their validity period
+      #allowExpiredCa: false
       # Allowed TLS versions
       #protocols: TLSv1.2, TLSv1.3
       # Allowed cipher suites; defaults to a secure set
@@ -441,6 +443,8 @@ cluster:
     #privateKeyPassword: secret # example
     # Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias: cluster.tls.ca
     #authority: nodes-ca.pem # example
+    # Keep trusting the certificates in the CA file outside their validity period
+    #allowExpiredCa: false
     # Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts
     #allowPlaintext: false
 
@@ -716,6 +720,8 @@ admin:
     #privateKeyPassword: secret # example
     # CA certificates (PEM) for verifying callers' client certificates (mTLS)
     #clientCa: clients-ca.pem # example
+    # Keep trusting the certificates in the CA file outside their validity period
+    #allowExpiredCa: false
     # Roles for client certificates, by the subject's common name (CN)
     #clients: grafana=read, ops=admin # example
   oidc:

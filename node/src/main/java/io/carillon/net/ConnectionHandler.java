@@ -91,9 +91,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (connection != null && event instanceof CertificateRevoked(String subject)) {
-            connection.expel(
-                    ReasonCode.NOT_AUTHORIZED, "the certificate of " + subject + " was revoked");
+        if (connection != null && event instanceof CertificateRevoked(String cause)) {
+            connection.expel(ReasonCode.NOT_AUTHORIZED, cause);
         }
         context.fireUserEventTriggered(event);
     }

@@ -5,6 +5,7 @@ import io.carillon.admin.health.HealthMonitor;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.bridge.Bridges;
+import io.carillon.certificate.CertificateChecks;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.cluster.ClusterKeys;
@@ -87,6 +88,7 @@ public final class Broker implements AutoCloseable {
         this.config = effective.config();
         config.notes().forEach(note -> LOG.info("{}", note));
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
+        CertificateChecks.log(config, LOG);
         try {
             this.listeners = wire(new SystemEnvironment(config, store), logLinesLost);
         } catch (ListenException e) {

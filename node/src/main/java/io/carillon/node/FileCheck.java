@@ -10,6 +10,8 @@ import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.auth.webhook.WebhookCheck;
+import io.carillon.certificate.CertificateChecks;
+import io.carillon.certificate.CertificateProblem;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.OidcConfig;
@@ -68,6 +70,7 @@ public final class FileCheck {
                                         "sinks." + name,
                                         sink.login().tls(),
                                         sink.login().passwordFile()));
+        check.certificates(config, out);
         if (check.problems.isEmpty()) {
             out.println("the configuration is valid");
             return 0;
@@ -75,6 +78,16 @@ public final class FileCheck {
         err.println("carillon: the configuration names files that can't be used:");
         check.problems.forEach(problem -> err.print(problem.indent(2)));
         return 1;
+    }
+
+    private void certificates(CarillonConfig config, PrintStream out) {
+        for (CertificateProblem each : CertificateChecks.of(config)) {
+            if (each.isError()) {
+                problems.add(each.toString());
+            } else if (!each.id().equals(CertificateChecks.UNREADABLE)) {
+                out.println("warning: " + each);
+            }
+        }
     }
 
     private void clients(CarillonConfig config) {

@@ -57,7 +57,8 @@ final class AdminConfigTest {
                         any,
                         new KeyPassword(Optional.of("sesame"), "admin.tls.privateKeyPassword"),
                         Optional.of(any),
-                        Map.of("ops team", "admin", "grafana", "read")),
+                        Map.of("ops team", "admin", "grafana", "read"),
+                        false),
                 Configs.read("", sets).admin().tls().orElseThrow());
     }
 

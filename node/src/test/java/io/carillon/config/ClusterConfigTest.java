@@ -225,6 +225,7 @@ final class ClusterConfigTest {
                                 file,
                                 new KeyPassword(Optional.empty(), "cluster.tls.privateKeyPassword"),
                                 file,
+                                false,
                                 false)),
                 clustered(
                                 "cluster.tls.certificate=" + file,

@@ -46,6 +46,7 @@ final class DefaultsTest {
             admin.oidc.scopes [openid, profile, email]
             admin.oidc.sessionLifetime 28800000
             admin.oidc.userClaims [preferred_username, email, sub]
+            admin.tls.allowExpiredCa false
             admin.undoRetention 604800000
             auth.allowAnonymous LOOPBACK
             auth.certificate.clientId NONE
@@ -89,6 +90,7 @@ final class DefaultsTest {
             cluster.replicas 3
             cluster.shards 16
             cluster.size 3
+            cluster.tls.allowExpiredCa false
             cluster.tls.allowPlaintext false
             delayed.enabled false
             delayed.maxBytes 4294967296

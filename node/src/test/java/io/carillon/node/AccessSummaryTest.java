@@ -69,6 +69,7 @@ final class AccessSummaryTest {
                                         clientAuth,
                                         List.of("TLSv1.3"),
                                         List.of(),
+                                        false,
                                         true)),
                         Optional.empty(),
                         ListenerAccess.INHERITED);

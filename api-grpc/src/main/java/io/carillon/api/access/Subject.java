@@ -1,6 +1,5 @@
 package io.carillon.api.access;
 
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
@@ -12,18 +11,11 @@ import javax.net.ssl.SSLSession;
 final class Subject {
     private Subject() {}
 
-    /**
-     * Its most specific common name; empty without a certificate or such a name, and once the
-     * certificate has ended, which a connection may outlive.
-     */
+    /** Its most specific common name; empty without a certificate or such a name. */
     static Optional<String> commonName(SSLSession session) {
         try {
             X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
-            for (Certificate each : session.getPeerCertificates()) {
-                if (hasEndedSince(session.getCreationTime(), (X509Certificate) each)) {
-                    return Optional.empty();
-                }
-            }
+
             return new LdapName(certificate.getSubjectX500Principal().getName())
                     .getRdns().reversed().stream()
                             .filter(part -> part.getType().equalsIgnoreCase("CN"))
@@ -32,11 +24,5 @@ final class Subject {
         } catch (SSLPeerUnverifiedException | InvalidNameException e) {
             return Optional.empty();
         }
-    }
-
-    /** One that had ended before was accepted all the same: it is an authority's own. */
-    private static boolean hasEndedSince(long handshakeMillis, X509Certificate certificate) {
-        long end = certificate.getNotAfter().toInstant().toEpochMilli();
-        return handshakeMillis < end && end < System.currentTimeMillis();
     }
 }

@@ -40,7 +40,8 @@ public record AdminSettings(
             Path certificate,
             Path privateKey,
             KeyPassword privateKeyPassword,
-            Optional<Path> clientCa) {}
+            Optional<Path> clientCa,
+            boolean allowExpiredCa) {}
 
     public AdminSettings {
         certificates = Map.copyOf(certificates);

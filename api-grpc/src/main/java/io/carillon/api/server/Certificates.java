@@ -31,7 +31,10 @@ final class Certificates {
     Certificates(Optional<AdminSettings.Tls> files) throws PemException {
         this.files = files;
         Optional<Path> ca = files.flatMap(AdminSettings.Tls::clientCa);
-        this.clientCa = ca.isPresent() ? Optional.of(new CaFile(ca.get())) : Optional.empty();
+        this.clientCa =
+                ca.isPresent()
+                        ? Optional.of(new CaFile(ca.get(), files.orElseThrow().allowExpiredCa()))
+                        : Optional.empty();
         reload();
     }
 

@@ -1,35 +1,36 @@
 package io.carillon.cluster.tls;
 
-import java.io.IOException;
+import io.carillon.pem.CertificateChain;
+import io.carillon.pem.ChainTrust;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /** The cluster's mutual TLS, as both ports apply it. Thread-safe. */
 public final class PeerTls {
-    private record Trust(
-            List<X509Certificate> authorities, X509TrustManager manager, SSLContext context) {}
+    private record Trust(ChainTrust manager, SSLContext context) {}
 
     private final KeyManager keys;
     private final boolean allowsPlaintext;
+    private final boolean allowsExpiredCa;
     private final List<Runnable> removalListeners = new CopyOnWriteArrayList<>();
     private volatile Trust trust;
 
-    public PeerTls(KeyManager keys, List<X509Certificate> authorities, boolean allowsPlaintext)
-            throws GeneralSecurityException, IOException {
+    public PeerTls(
+            KeyManager keys,
+            List<X509Certificate> authorities,
+            boolean allowsPlaintext,
+            boolean allowsExpiredCa)
+            throws GeneralSecurityException {
         this.keys = keys;
+        this.allowsExpiredCa = allowsExpiredCa;
         this.allowsPlaintext = allowsPlaintext;
         this.trust = newTrust(authorities);
     }
@@ -41,8 +42,8 @@ public final class PeerTls {
 
     /** Replaces the trusted CAs. */
     public synchronized void trust(List<X509Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        boolean removed = !authorities.containsAll(trust.authorities());
+            throws GeneralSecurityException {
+        boolean removed = !authorities.containsAll(trust.manager().authorities().all());
         trust = newTrust(authorities);
         if (removed) {
             removalListeners.forEach(Runnable::run);
@@ -65,30 +66,22 @@ public final class PeerTls {
     /** True if the peer has presented a certificate of a currently trusted CA. */
     public boolean trusts(SSLSession session) {
         try {
-            X509Certificate[] chain =
-                    Arrays.stream(session.getPeerCertificates())
-                            .map(X509Certificate.class::cast)
-                            .toArray(X509Certificate[]::new);
-            // Every node also dials, so its certificate is valid for clients.
-            trust.manager().checkClientTrusted(chain, "UNKNOWN");
+            verify(CertificateChain.ofPeer(session));
             return true;
-        } catch (SSLPeerUnverifiedException | CertificateException _) {
+        } catch (CertificateException _) {
             return false;
         }
     }
 
-    private Trust newTrust(List<X509Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (X509Certificate authority : authorities) {
-            store.setCertificateEntry("ca-" + store.size(), authority);
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        TrustManager[] managers = factory.getTrustManagers();
+    /** Checks a peer's chain. Every node also dials, so its certificate is valid for clients. */
+    public void verify(List<X509Certificate> chain) throws CertificateException {
+        trust.manager().verify(chain);
+    }
+
+    private Trust newTrust(List<X509Certificate> authorities) throws GeneralSecurityException {
+        ChainTrust manager = new ChainTrust(authorities, allowsExpiredCa);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[] {keys}, managers, null);
-        return new Trust(List.copyOf(authorities), (X509TrustManager) managers[0], context);
+        context.init(new KeyManager[] {keys}, new TrustManager[] {manager}, null);
+        return new Trust(manager, context);
     }
 }

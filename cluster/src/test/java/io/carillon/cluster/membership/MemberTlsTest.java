@@ -241,6 +241,7 @@ final class MemberTlsTest {
         return new PeerTls(
                 keys,
                 Arrays.stream(trusted).map(X509Bundle::getCertificate).toList(),
-                allowsPlaintext);
+                allowsPlaintext,
+                false);
     }
 }

@@ -4,9 +4,12 @@ import static io.carillon.api.server.Findings.advice;
 import static io.carillon.api.server.Findings.warning;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.carillon.api.server.Findings;
 import io.carillon.api.v1.Finding;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.stored.AccessPolicy;
+import io.carillon.certificate.CertificateChecks;
+import io.carillon.certificate.CertificateProblem;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
@@ -29,6 +32,7 @@ public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<Acl
     List<Finding> check() {
         List<Finding> found = new ArrayList<>();
         config.listeners().values().forEach(listener -> checkListener(listener, found));
+        checkCertificates(found);
         checkStorage(found);
         checkLimits(found);
         checkMonitoring(found);
@@ -86,6 +90,17 @@ public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<Acl
         Optional<Path> path = listener.access().aclFile().or(() -> config.find(AclKeys.FILE));
         return aclFiles.stream()
                 .anyMatch(file -> path.equals(Optional.of(file.path())) && !file.allowsByDefault());
+    }
+
+    private void checkCertificates(List<Finding> found) {
+        for (CertificateProblem each : CertificateChecks.of(config)) {
+            found.add(
+                    Findings.of(
+                            each.isError() ? Finding.Severity.CRITICAL : Finding.Severity.WARNING,
+                            each.id(),
+                            each.message() + ".",
+                            each.fix()));
+        }
     }
 
     private void checkStorage(List<Finding> found) {

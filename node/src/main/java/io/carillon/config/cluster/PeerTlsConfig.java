@@ -21,7 +21,8 @@ public record PeerTlsConfig(
         Path privateKey,
         KeyPassword privateKeyPassword,
         Path authority,
-        boolean allowPlaintext) {
+        boolean allowPlaintext,
+        boolean allowExpiredCa) {
     private static final String PREFIX = "cluster.tls.";
 
     public static final KeyGroup KEYS = new KeyGroup();
@@ -50,6 +51,7 @@ public record PeerTlsConfig(
                     "Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias:"
                             + " cluster.tls.ca");
 
+    static final Key<Boolean> ALLOW_EXPIRED_CA = KEYS.allowExpiredCa(PREFIX);
     static final Key<Boolean> ALLOW_PLAINTEXT =
             KEYS.of(
                     PREFIX + "allowPlaintext",
@@ -72,7 +74,8 @@ public record PeerTlsConfig(
                         new KeyPassword(
                                 values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
                         values.get(AUTHORITY),
-                        values.get(ALLOW_PLAINTEXT)));
+                        values.get(ALLOW_PLAINTEXT),
+                        values.get(ALLOW_EXPIRED_CA)));
     }
 
     static void check(Values values, Problems problems) {

@@ -25,7 +25,8 @@ public record TlsConfig(
         ClientAuth clientAuth,
         List<String> protocols,
         List<String> ciphers,
-        boolean smallRecords) {
+        boolean smallRecords,
+        boolean allowExpiredCa) {
 
     @Override
     public String toString() {

@@ -53,6 +53,7 @@ public final class TlsKeys {
                     "clients-crl.pem",
                     "Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked");
 
+    static final Key<Boolean> ALLOW_EXPIRED_CA = KEYS.allowExpiredCa(PREFIX);
     public static final Key<List<String>> PROTOCOLS =
             KEYS.of(
                     PREFIX + "protocols",
@@ -108,7 +109,8 @@ public final class TlsKeys {
                         clientAuth,
                         values.find(PROTOCOLS, PROTOCOLS.path(name)).orElseThrow(),
                         values.find(CIPHERS, CIPHERS.path(name)).orElse(List.of()),
-                        values.find(SMALL_RECORDS, SMALL_RECORDS.path(name)).orElseThrow()));
+                        values.find(SMALL_RECORDS, SMALL_RECORDS.path(name)).orElseThrow(),
+                        values.find(ALLOW_EXPIRED_CA, ALLOW_EXPIRED_CA.path(name)).orElseThrow()));
     }
 
     private static Optional<Path> file(

@@ -25,7 +25,8 @@ public record AdminTlsConfig(
         Path privateKey,
         KeyPassword privateKeyPassword,
         Optional<Path> clientCa,
-        Map<String, String> clients) {
+        Map<String, String> clients,
+        boolean allowExpiredCa) {
     private static final String PREFIX = "admin.tls.";
 
     public static final KeyGroup KEYS = new KeyGroup();
@@ -59,6 +60,7 @@ public record AdminTlsConfig(
                     "clients-ca.pem",
                     "CA certificates (PEM) for verifying callers' client certificates (mTLS)");
 
+    static final Key<Boolean> ALLOW_EXPIRED_CA = KEYS.allowExpiredCa(PREFIX);
     static final Key<List<String>> CLIENTS =
             KEYS.optional(
                     PREFIX + "clients",
@@ -82,7 +84,8 @@ public record AdminTlsConfig(
                         new KeyPassword(
                                 values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
                         values.find(CLIENT_CA),
-                        roles(values.find(CLIENTS).orElse(List.of()))));
+                        roles(values.find(CLIENTS).orElse(List.of())),
+                        values.get(ALLOW_EXPIRED_CA)));
     }
 
     /** By their names, from {@link #ROLES}. */

@@ -39,6 +39,15 @@ public final class KeyGroup {
                         "Password of the private key, if it is encrypted"));
     }
 
+    /** Declares the exemption of a CA file from the validity check. */
+    public Key<Boolean> allowExpiredCa(String prefix) {
+        return of(
+                prefix + "allowExpiredCa",
+                Types.BOOLEAN,
+                "false",
+                "Keep trusting the certificates in the CA file outside their validity period");
+    }
+
     public <T> Key<T> add(Key<T> key) {
         keys.add(key);
         return key;

@@ -30,6 +30,7 @@ import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Stage;
+import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
@@ -38,6 +39,7 @@ import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -188,6 +190,12 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         accepted = verdict;
         Connect asked = agreed.connect();
         Identity identity = verdict.identity();
+        Instant certificateEnd = ClientCertificate.end(connection.channel());
+        if (certificateEnd != null && !broker.clock().instant().isBefore(certificateEnd)) {
+            connection.close(
+                    ReasonCode.NOT_AUTHORIZED, "its certificate expired after the TLS handshake");
+            return;
+        }
         AccessDecision permission = broker.access().whyConnect(identity);
         if (!permission.allowed()) {
             connection.close(

@@ -84,8 +84,9 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
         ChannelPipeline pipeline = channel.pipeline();
         if (listener.type().isDatagram()) {
             DtlsGate gate = channel.parent().pipeline().get(DtlsGate.class);
-            if (gate != null) {
-                gate.link(channel);
+            if (gate != null && !gate.link(channel)) {
+                channel.close();
+                return;
             }
         } else if (tls != null) {
             pipeline.addLast(new ClientHelloHandler(tls));

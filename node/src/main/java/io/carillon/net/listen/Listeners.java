@@ -1,5 +1,6 @@
 package io.carillon.net.listen;
 
+import io.carillon.certificate.TlsMaterial;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.TlsConfig;
 import io.carillon.loop.AnyThread;
@@ -15,7 +16,6 @@ import io.carillon.net.listen.tls.DtlsContexts;
 import io.carillon.net.listen.tls.DtlsGate;
 import io.carillon.net.listen.tls.TlsContext;
 import io.carillon.net.listen.tls.TlsException;
-import io.carillon.net.listen.tls.TlsMaterial;
 import io.carillon.pem.LoadedCertificates;
 import io.carillon.watch.FileWatch;
 import io.netty.bootstrap.Bootstrap;

@@ -92,7 +92,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                                         tls.privateKey(),
                                         tls.authority(),
                                         new LinkFiles(tls.privateKeyPassword()),
-                                        tls.allowPlaintext()));
+                                        tls.allowPlaintext(),
+                                        tls.allowExpiredCa()));
     }
 
     /**

@@ -1,14 +1,10 @@
 package io.carillon.pem;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.List;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
@@ -20,31 +16,44 @@ public final class CaFile implements X509TrustManager {
     private static final String VERIFIED_BY = "carillon.verifiedBy";
 
     private final Path file;
-    private volatile X509TrustManager current;
+    private final boolean allowsExpiredCa;
+    private volatile ChainTrust current;
 
+    private record Verdict(ChainTrust trust, Instant expiry) {}
+
+    /** For outgoing connections, where the CAs count regardless of their dates, as the JDK's do. */
     public CaFile(Path file) throws PemException {
+        this(file, true);
+    }
+
+    public CaFile(Path file, boolean allowsExpiredCa) throws PemException {
         this.file = file;
-        this.current = read(file);
+        this.allowsExpiredCa = allowsExpiredCa;
+        this.current = read();
     }
 
     /** Returns the new CAs. If the file is invalid, the previous ones stay in use. */
     public synchronized List<X509Certificate> reload() throws PemException {
-        current = read(file);
+        current = read();
         return List.of(getAcceptedIssuers());
     }
 
-    /** Whether the client is still trusted: open and resumed sessions outlive a reload. */
+    /**
+     * Whether the client is still trusted: open and resumed sessions outlive a reload or an expiry.
+     */
     public boolean trustsClient(SSLSession session) {
-        X509TrustManager trust = current;
+        ChainTrust trust = current;
         try {
-            if (!trust.equals(session.getValue(VERIFIED_BY))) {
-                Certificate[] chain = session.getPeerCertificates();
-                trust.checkClientTrusted(
-                        Arrays.copyOf(chain, chain.length, X509Certificate[].class), "UNKNOWN");
-                session.putValue(VERIFIED_BY, trust);
+            if (!(session.getValue(VERIFIED_BY) instanceof Verdict last
+                    && last.trust().equals(trust)
+                    && Instant.now().isBefore(last.expiry()))) {
+                session.putValue(
+                        VERIFIED_BY,
+                        new Verdict(
+                                trust, trust.verify(CertificateChain.ofPeer(session)).expiry()));
             }
             return true;
-        } catch (CertificateException | SSLPeerUnverifiedException _) {
+        } catch (CertificateException _) {
             return false;
         }
     }
@@ -72,12 +81,7 @@ public final class CaFile implements X509TrustManager {
         return current.getAcceptedIssuers();
     }
 
-    private static X509TrustManager read(Path file) throws PemException {
-        List<X509Certificate> authorities = CertificateFile.read(file);
-        try {
-            return (X509TrustManager) TlsManagers.trust(authorities)[0];
-        } catch (IOException | GeneralSecurityException e) {
-            throw new PemException(file + " can't be used: " + e.getMessage(), e);
-        }
+    private ChainTrust read() throws PemException {
+        return new ChainTrust(CertificateFile.read(file), allowsExpiredCa);
     }
 }

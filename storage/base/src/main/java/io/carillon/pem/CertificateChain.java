@@ -4,16 +4,20 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /**
  * Finds the chain of a key among certificates in any order: its own, then each one's issuer. What
  * belongs to no other is left out. Source: RFC 8446, 4.4.2.
  */
-final class CertificateChain {
+public final class CertificateChain {
     private CertificateChain() {}
 
     /** The chain; empty if no certificate is that of the key. */
@@ -35,11 +39,37 @@ final class CertificateChain {
         return List.copyOf(chain);
     }
 
-    private static boolean isRoot(X509Certificate certificate) {
+    /** Why a certificate is outside its validity period, if it is. */
+    public static Optional<String> invalidAt(X509Certificate certificate, Instant now) {
+        Instant from = certificate.getNotBefore().toInstant();
+        Instant until = certificate.getNotAfter().toInstant();
+        if (!now.isBefore(from) && now.isBefore(until)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the certificate of "
+                        + certificate.getSubjectX500Principal()
+                        + (now.isBefore(from)
+                                ? " is not valid before " + from
+                                : " expired at " + until));
+    }
+
+    /** What the peer presented, also in a resumed session; empty if nothing. */
+    public static List<X509Certificate> ofPeer(SSLSession session) {
+        try {
+            return Arrays.stream(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (SSLPeerUnverifiedException _) {
+            return List.of();
+        }
+    }
+
+    public static boolean isRoot(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
     }
 
-    private static boolean signed(X509Certificate issuer, X509Certificate certificate) {
+    static boolean signed(X509Certificate issuer, X509Certificate certificate) {
         if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
             return false;
         }

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.CertificateException;
@@ -21,6 +22,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -83,11 +85,29 @@ final class Credentials {
         return tls.isEmpty() ? new LinkTls.Loaded(List.of(), List.of()) : read(tls.get());
     }
 
-    private static AdvancedTlsX509TrustManager newTrust() throws LinkException {
+    /** gRPC's trust manager does not check the CAs themselves. */
+    private final class WholeChain
+            implements AdvancedTlsX509TrustManager.SslSocketAndEnginePeerVerifier {
+        @Override
+        public void verifyPeerCertificate(X509Certificate[] chain, String authType, Socket socket)
+                throws CertificateException {
+            peerTls().orElseThrow().verify(List.of(chain));
+        }
+
+        @Override
+        public void verifyPeerCertificate(
+                X509Certificate[] chain, String authType, SSLEngine engine)
+                throws CertificateException {
+            peerTls().orElseThrow().verify(List.of(chain));
+        }
+    }
+
+    private AdvancedTlsX509TrustManager newTrust() throws LinkException {
         try {
             return AdvancedTlsX509TrustManager.newBuilder()
                     .setVerification(
                             AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
+                    .setSslSocketAndEnginePeerVerifier(new WholeChain())
                     .build();
         } catch (CertificateException e) {
             throw new LinkException("this JVM cannot verify certificates: " + e.getMessage(), e);
@@ -113,7 +133,9 @@ final class Credentials {
             }
             PeerTls shared = peerTls;
             if (shared == null) {
-                peerTls = new PeerTls(keys, List.of(authorities), isOptional());
+                peerTls =
+                        new PeerTls(
+                                keys, List.of(authorities), isOptional(), files.allowsExpiredCa());
             } else {
                 shared.trust(List.of(authorities));
             }

@@ -18,7 +18,12 @@ import java.util.List;
  * @param allowsPlaintext whether nodes without TLS are accepted too
  */
 public record LinkTls(
-        Path certificate, Path privateKey, Path authority, Reader reader, boolean allowsPlaintext) {
+        Path certificate,
+        Path privateKey,
+        Path authority,
+        Reader reader,
+        boolean allowsPlaintext,
+        boolean allowsExpiredCa) {
 
     /** Knows the forms that such files have. Blocks, and fails with the file's name and a cause. */
     public interface Reader {

@@ -152,7 +152,8 @@ class LinkTlsTest {
                                         files.privateKey(),
                                         files.authority(),
                                         files.reader(),
-                                        true));
+                                        true,
+                                        false));
                 GrpcNode b = GrpcNode.start("b");
                 GrpcNode c = node("c", files("c", authority))) {
             link(a, b);
@@ -216,6 +217,7 @@ class LinkTlsTest {
                         files.privateKey(),
                         files.authority(),
                         new PlainFiles(),
+                        false,
                         false);
         LinkException e = assertThrows(LinkException.class, () -> node("a", missing));
         assertTrue(e.getMessage().contains("none.pem"), e.getMessage());
@@ -243,6 +245,7 @@ class LinkTlsTest {
         Path key = folder.resolve(name + ".key");
         Files.writeString(certificate, bundle.getCertificatePathPEM());
         Files.writeString(key, bundle.getPrivateKeyPEM());
-        return new LinkTls(certificate, key, folder.resolve("ca.pem"), new PlainFiles(), false);
+        return new LinkTls(
+                certificate, key, folder.resolve("ca.pem"), new PlainFiles(), false, false);
     }
 }

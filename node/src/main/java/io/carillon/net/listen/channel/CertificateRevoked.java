@@ -1,9 +1,4 @@
 package io.carillon.net.listen.channel;
 
-/**
- * An event of a channel: the authority of its client's certificate has revoked that, or one of
- * those above it.
- *
- * @param subject whose certificate it was
- */
-public record CertificateRevoked(String subject) {}
+/** A channel event: a certificate in the client's chain was revoked, or its CA was removed. */
+public record CertificateRevoked(String cause) {}

@@ -1,5 +1,6 @@
 package io.carillon.net.listen.tls;
 
+import io.carillon.certificate.TlsMaterial;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.pem.TlsManagers;
@@ -51,7 +52,7 @@ public final class DtlsContexts {
         this.clientAuth = clientAuth;
         try {
             this.keys = TlsManagers.keys(material.server());
-            this.trust = trust(material);
+            this.trust = new TrustManager[] {material.clients()};
         } catch (GeneralSecurityException | IOException e) {
             throw new TlsException("DTLS cannot use the certificate: " + e.getMessage(), e);
         }
@@ -86,13 +87,5 @@ public final class DtlsContexts {
         }
         engine.setSSLParameters(parameters);
         return engine;
-    }
-
-    private static TrustManager[] trust(TlsMaterial material)
-            throws GeneralSecurityException, IOException, TlsException {
-        if (!material.revoked().isEmpty()) {
-            return Revocation.trust(material.clientCas(), material.revoked()).getTrustManagers();
-        }
-        return TlsManagers.trust(material.clientCas());
     }
 }

@@ -1,10 +1,12 @@
 package io.carillon.net.listen.tls;
 
+import io.carillon.certificate.TlsMaterial;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.limit.AddressRate;
+import io.carillon.pem.CertificateChain;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -14,6 +16,8 @@ import io.netty.channel.socket.DatagramPacket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +111,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
                 boolean wasConfirmed = session.isConfirmed();
                 session.receive(
                         datagram.content().nioBuffer(),
-                        plain -> deliver(context, datagram.replace(plain)));
+                        plain -> deliver(context, session, datagram.replace(plain)));
                 if (!wasConfirmed && session.isConfirmed()) {
                     session.unusedSince(now(context));
                 }
@@ -125,11 +129,38 @@ public final class DtlsGate extends ChannelDuplexHandler {
     }
 
     /** An oversized packet is cut, as on a plain socket, and so counts as malformed. */
-    private void deliver(ChannelHandlerContext context, DatagramPacket packet) {
+    private void deliver(
+            ChannelHandlerContext context, DtlsSession session, DatagramPacket packet) {
+        if (!isTrusted(context, packet.sender(), session)) {
+            packet.release();
+            return;
+        }
         ByteBuf plain = packet.content();
         plain.writerIndex(
                 Math.min(plain.writerIndex(), DtlsContexts.packetBytes(datagramBytesMax)));
         context.fireChannelRead(packet);
+    }
+
+    /** A session may be resumed, or outlive the connection that was closed for its certificate. */
+    private boolean isTrusted(
+            ChannelHandlerContext context, InetSocketAddress client, DtlsSession session) {
+        if (clientAuth != ClientAuth.NONE && unused.containsKey(client)) {
+            List<X509Certificate> chain = CertificateChain.ofPeer(session.agreed());
+            try {
+                if (!chain.isEmpty()) {
+                    material.get().clients().verify(chain);
+                }
+            } catch (CertificateException e) {
+                rejected(client, e);
+                end(context, client, session, "its certificate was rejected");
+            }
+        }
+        return sessions.containsKey(client);
+    }
+
+    private void rejected(InetSocketAddress client, CertificateException cause) {
+        counts.tlsFailures().increment();
+        LOG.info("listener {} refused {}: {}", listener, client, cause.getMessage());
     }
 
     private void greet(
@@ -249,14 +280,22 @@ public final class DtlsGate extends ChannelDuplexHandler {
         answer(context, client, session);
     }
 
-    /** A connection rests on the session of its address, as long as it is open. */
-    public void link(Channel connection) {
+    /**
+     * A connection rests on the session of its address, as long as it is open. False if its
+     * certificate is rejected.
+     */
+    public boolean link(Channel connection) {
         InetSocketAddress client = (InetSocketAddress) connection.remoteAddress();
         DtlsSession session = sessions.get(client);
         if (session == null) {
-            return;
+            return clientAuth != ClientAuth.REQUIRED;
         }
-        certified.add(connection, session.agreed());
+        try {
+            certified.add(connection, session.agreed());
+        } catch (CertificateException e) {
+            rejected(client, e);
+            return false;
+        }
         PacketSizeLimit.set(connection, session.recordBytesMax());
         session.link(connection);
         unused.remove(client, session);
@@ -270,6 +309,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
                                 unused.put(client, session);
                             }
                         });
+        return true;
     }
 
     private static long now(ChannelHandlerContext context) {

@@ -1,8 +1,11 @@
 package io.carillon.net.listen.tls;
 
+import io.carillon.certificate.CertificateChecks;
+import io.carillon.certificate.TlsMaterial;
 import io.carillon.config.listener.TlsConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.listen.channel.ListenException;
+import io.carillon.pem.PemException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -49,7 +52,7 @@ public final class TlsContext implements AutoCloseable {
     private volatile Instant expiry;
 
     private TlsContext(String listener, TlsConfig config, long handshakeTimeoutMillis)
-            throws TlsException {
+            throws TlsException, PemException {
         this.listener = listener;
         this.config = config;
         this.handshakeTimeoutMillis = handshakeTimeoutMillis;
@@ -57,8 +60,7 @@ public final class TlsContext implements AutoCloseable {
         this.context = build(config, material, fastestProvider());
         this.fragmenting = build(config, material, SslProvider.JDK);
         this.expiry = material.expiry();
-        this.certified = new CertifiedChannels(config.clientCrl().isPresent(), material.revoked());
-        warn(material);
+        this.certified = new CertifiedChannels(material.clients());
     }
 
     /** Reads the files; blocks on them. */
@@ -66,7 +68,7 @@ public final class TlsContext implements AutoCloseable {
             throws ListenException {
         try {
             return new TlsContext(listener, config, handshakeTimeoutMillis);
-        } catch (TlsException e) {
+        } catch (TlsException | PemException e) {
             throw new ListenException(
                     "listener " + listener + " cannot use TLS: " + e.getMessage());
         }
@@ -140,10 +142,10 @@ public final class TlsContext implements AutoCloseable {
                     "listener {} reloaded its certificate, valid until {}",
                     listener,
                     read.expiry());
-            warn(read);
-            certified.revoke(read.revoked());
+            CertificateChecks.of(listener, config, read).forEach(problem -> problem.log(LOG));
+            certified.reloaded(read.clients());
             return null;
-        } catch (TlsException e) {
+        } catch (TlsException | PemException e) {
             LOG.error(
                     "listener {} keeps its old certificate because the new files are invalid: {}",
                     listener,
@@ -159,12 +161,6 @@ public final class TlsContext implements AutoCloseable {
             closed = true;
             ReferenceCountUtil.release(replaced);
             ReferenceCountUtil.release(context);
-        }
-    }
-
-    private void warn(TlsMaterial material) {
-        for (String warning : material.warnings(Instant.now())) {
-            LOG.warn("listener {}: {}", listener, warning);
         }
     }
 
@@ -190,10 +186,8 @@ public final class TlsContext implements AutoCloseable {
                     OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                     OpenSslCertificateCompressionConfig.newBuilder().build());
         }
-        if (!material.revoked().isEmpty()) {
-            builder.trustManager(Revocation.trust(material.clientCas(), material.revoked()));
-        } else if (!material.clientCas().isEmpty()) {
-            builder.trustManager(material.clientCas());
+        if (!material.clientCas().isEmpty()) {
+            builder.trustManager(material.clients());
         }
         if (!config.ciphers().isEmpty()) {
             // Java's engine fails each handshake for a name that only BoringSSL knows.

@@ -6,7 +6,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -52,7 +54,12 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
             SslHandler handler = context.pipeline().get(SslHandler.class);
             SSLEngine engine = handler.engine();
             if (engine.getWantClientAuth() || engine.getNeedClientAuth()) { // else it would throw
-                tls.certified().add(context.channel(), engine.getSession());
+                try {
+                    tls.certified().add(context.channel(), engine.getSession());
+                } catch (CertificateException e) {
+                    refuse(context, reason(e));
+                    return;
+                }
             }
             context.pipeline().remove(this);
         } else if (outcome.cause() instanceof ClosedChannelException) {
@@ -63,6 +70,16 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
                     ClientAddress.text(context.channel()));
         } else {
             refuse(context, reason(outcome.cause()));
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object data) {
+        if (timeout == null) {
+            ReferenceCountUtil.release(
+                    data); // a rejected client may have sent it with its handshake
+        } else {
+            context.fireChannelRead(data);
         }
     }
 

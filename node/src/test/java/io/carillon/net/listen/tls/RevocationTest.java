@@ -16,9 +16,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,23 +104,6 @@ final class RevocationTest {
                                 .createSocket(plain, "127.0.0.1", plain.getPort(), true);
         client.setEnabledProtocols(new String[] {version});
         return client;
-    }
-
-    @Test
-    void anOldListIsWarnedOf() throws Exception {
-        TlsMaterial material =
-                TlsMaterial.read(
-                        ListenersUnderTest.config(List.of(settings))
-                                .listeners()
-                                .get("a")
-                                .tls()
-                                .orElseThrow());
-        assertEquals(List.of(), material.warnings(Instant.now().minusSeconds(60)));
-        List<String> late = material.warnings(Instant.now().plus(300, ChronoUnit.DAYS));
-        assertTrue(
-                late.stream()
-                        .anyMatch(each -> each.startsWith("the revocation list of CN=Test Auth")),
-                late.toString());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.certificate.CertificateChecks;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.ListenersUnderTest;
 import io.carillon.net.listen.TestPki;
@@ -184,17 +185,16 @@ final class TlsListenerTest {
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS);
         X509Bundle expired = TestPki.server().notAfter(yesterday).buildIssuedBy(pki.authority);
         pki.write("server", expired);
-        TlsMaterial material =
-                TlsMaterial.read(
-                        ListenersUnderTest.config(List.of(pki.listener("a", "mqtts")))
-                                .listeners()
-                                .get("a")
-                                .tls()
-                                .orElseThrow());
-        List<String> warnings = material.warnings(Instant.now());
+        List<String> warnings =
+                CertificateChecks.of(ListenersUnderTest.config(List.of(pki.listener("a", "mqtts"))))
+                        .stream()
+                        .map(Object::toString)
+                        .toList();
         assertEquals(1, warnings.size());
         assertTrue(
-                warnings.getFirst().startsWith("the certificate of CN=127.0.0.1 expired at "),
+                warnings.getFirst()
+                        .startsWith(
+                                "listeners.a.tls.certificate: the certificate of CN=127.0.0.1 expired at "),
                 warnings.getFirst());
         open().close();
     }
