@@ -83,10 +83,7 @@ public final class EffectiveConfig {
         values.find(key, path)
                 .ifPresent(
                         value -> {
-                            String text =
-                                    key.secret()
-                                            ? YamlWriter.value("", "****")
-                                            : YamlWriter.value(value, key.type().display(value));
+                            String text = YamlWriter.value(value, key.display(value));
                             Origin origin = values.origin(path);
                             String remark = origin.equals(Origin.DEFAULT) ? "" : origin.text();
                             boolean adapts =

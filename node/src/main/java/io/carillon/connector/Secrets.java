@@ -2,9 +2,9 @@ package io.carillon.connector;
 
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ValueType;
-import io.carillon.config.sink.HttpConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +18,8 @@ public final class Secrets {
 
     /** Webhook URLs have their secrets in the path or query. */
     private static final Set<String> SECRET_URLS = Set.of("http.url", "kafka.tokenUrl");
+
+    private static final Set<String> BODIES = Set.of("http.body", "kafka.value");
 
     /** The settings that decide who can read a secret once it is sent. */
     private static final List<String> DESTINATION =
@@ -39,17 +41,35 @@ public final class Secrets {
     public static Map<String, String> mask(ConnectorKind<?> kind, Definition<?> definition) {
         Map<String, String> masked = new TreeMap<>(definition.settings());
         masked.replaceAll(
-                (path, text) -> {
-                    if (isSecret(kind, path)) {
-                        return UrlSecrets.MASK;
-                    }
-                    // Only a file can set driver options that may be secret.
-                    boolean partly =
-                            SECRET_URLS.contains(path)
-                                    || (definition.isReadOnly() && path.equals("postgres.url"));
-                    return partly ? display(kind.key(path).orElseThrow().type(), text) : text;
-                });
+                (path, text) ->
+                        definition.isReadOnly()
+                                ? display(kind, path, text)
+                                : exported(kind, path, text));
         return masked;
+    }
+
+    /** A stored definition is exported and applied again, so it hides only recognizable secrets. */
+    private static String exported(ConnectorKind<?> kind, String path, String text) {
+        if (isSecret(kind, path) || SECRET_URLS.contains(path)) {
+            return display(kind, path, text);
+        }
+        if (isHeader(path)) {
+            return Masking.namedValue(kind.segments(path).getLast(), text);
+        }
+        return BODIES.contains(path) ? Masking.body(text) : text;
+    }
+
+    /** Masks what the node's effective configuration masks. */
+    private static String display(ConnectorKind<?> kind, String path, String text) {
+        if (isSecret(kind, path)) {
+            return Masking.MASK;
+        }
+        List<String> segments = kind.segments(path);
+        String parent = String.join(".", segments.subList(0, segments.size() - 1));
+        if (kind.key(parent).map(Key::type).orElse(null) instanceof Mapping<?> entries) {
+            return entries.mask().apply(segments.getLast(), text);
+        }
+        return kind.key(path).map(key -> display(key.type(), text)).orElse(Masking.MASK);
     }
 
     /**
@@ -91,21 +111,30 @@ public final class Secrets {
     /** Whether the whole value is a secret. */
     public static boolean isSecret(ConnectorKind<?> kind, String path) {
         return path.startsWith(HEADERS)
-                ? HttpConfig.isSecretHeader(path.substring(HEADERS.length()))
+                ? Masking.suggestsSecret(path.substring(HEADERS.length()))
                 : kind.key(path).filter(Key::secret).isPresent();
     }
 
     private static boolean isMasked(ConnectorKind<?> kind, String path, String text) {
-        return SECRET_URLS.contains(path)
-                ? text.contains(UrlSecrets.MASK)
-                : isSecret(kind, path) && text.equals(UrlSecrets.MASK);
+        if (BODIES.contains(path)) {
+            return Masking.secretsOfBody(text).anyMatch(Masking.MASK::equals);
+        }
+        if (isSecret(kind, path)) {
+            return text.equals(Masking.MASK);
+        }
+        return (SECRET_URLS.contains(path) || isHeader(path)) && text.contains(Masking.MASK);
+    }
+
+    private static boolean isHeader(String path) {
+        return path.startsWith(HEADERS) || path.startsWith("kafka.headers.");
     }
 
     private static <T> String display(ValueType<T> type, String text) {
         try {
-            return type.display(type.parse(text));
+            String shown = type.display(type.parse(text));
+            return shown.contains(Masking.MASK) ? shown : text;
         } catch (InvalidValue _) {
-            return UrlSecrets.MASK;
+            return Masking.MASK;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.logging;
 
+import io.carillon.config.schema.Masking;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +12,6 @@ import java.util.regex.Pattern;
  * the line.
  */
 final class Redaction {
-    private static final String MASK = "****";
 
     /** Each keeps its first group. */
     private static final List<Pattern> SECRETS =
@@ -34,7 +34,7 @@ final class Redaction {
                     Pattern.compile(
                             "(?i)((?:password|passwd|secret|credentials?|token)\"\\s*+:\\s*+\")"
                                     + "[^\"]++"),
-                    Pattern.compile("(://)[^/\\s:@]*+:[^/\\s@]++(?=@)"),
+
                     // Keys.
                     Pattern.compile("(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[^-]++"),
                     Pattern.compile("(\\bMaster-Key:)\\p{XDigit}++"));
@@ -43,11 +43,11 @@ final class Redaction {
 
     /** The text with a mask in place of each secret. */
     static String of(String text) {
-        String clean = text;
+        String clean = Masking.urlsIn(text);
         for (Pattern each : SECRETS) {
             Matcher secret = each.matcher(clean);
             if (secret.find()) {
-                clean = secret.replaceAll("$1" + Matcher.quoteReplacement(MASK));
+                clean = secret.replaceAll("$1" + Matcher.quoteReplacement(Masking.MASK));
             }
         }
         return clean;

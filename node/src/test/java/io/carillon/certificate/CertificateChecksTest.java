@@ -120,7 +120,8 @@ final class CertificateChecksTest {
 
     @Test
     void nodeCertificates() throws Exception {
-        settings.addAll(List.of("node.name=n1", "cluster.enabled=true", "cluster.seeds=127.0.0.1:5701"));
+        settings.addAll(
+                List.of("node.name=n1", "cluster.enabled=true", "cluster.seeds=127.0.0.1:5701"));
         file(LISTENER + "clientCa", plant.certificate());
         TestCa nodes = root.intermediate("nodes", FUTURE);
         file("cluster.tls.authority", nodes.certificate());

@@ -92,7 +92,7 @@ final class SinkConfigTest {
                 "postgres: {url: 'postgresql://u@my_app_1:80/d?token=hunter2'}",
                 "kafka: {servers: 'my_app_1:80', tokenUrl: 'https://h/t?key=hunter2'}"
             })
-    void composeHostNamesAreAcceptedAndUrlSecretsMasked(String target) throws ConfigException {
+    void composeHostNamesAreAcceptedAndMaskingMasked(String target) throws ConfigException {
         EffectiveConfig config = Configs.effective(HEAD + "    " + target, Map.of());
         String shown = config.toYaml() + config.config().sinks().get("s").target().address();
         assertTrue(shown.contains("my_app_1:80") && !shown.contains("hunter2"), shown);

@@ -26,6 +26,7 @@ final class RedactionTest {
                     token carillon-local-AbC_d-1 is in use              | token carillon-local-**** is in use
                     read eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiJhbm4ifQ.c2ln.  | read ****.
                     POST /login?user=ann&password=pencil&x=1            | POST /login?user=ann&password=****&x=1
+                    token.url = https://example.org/token?code=17 is set | token.url = https://example.org/token?**** is set
                     {"clientId":"a","password":"pen cil","address":""}  | {"clientId":"a","password":"****","address":""}
                     connecting to https://ann:pencil@example.org/mqtt   | connecting to https://****@example.org/mqtt
                     """)

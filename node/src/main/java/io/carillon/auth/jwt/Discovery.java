@@ -5,6 +5,7 @@ import io.carillon.auth.AuthException;
 import io.carillon.auth.Claims;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ServiceUrl;
 import io.carillon.loop.AnyThread;
 import java.net.URI;
@@ -86,6 +87,7 @@ public final class Discovery {
 
     private CompletionException invalid(String problem) {
         return new CompletionException(
-                new AuthException("the discovery document of " + issuer + " " + problem));
+                new AuthException(
+                        "the discovery document of " + Masking.url(issuer) + " " + problem));
     }
 }

@@ -162,7 +162,7 @@ final class Introspection implements AutoCloseable {
             if (!RemoteService.isOutage(response.statusCode())) {
                 lastActive.remove(key);
             }
-            String json = RemoteService.body(response);
+            String json = service.body(response);
             Verdict verdict = interpret(json, issuer, clock);
             if (json.length() <= CACHED_CHARS_MAX) {
                 (verdict instanceof Verdict.Valid ? valid : invalid).keep(key, verdict);

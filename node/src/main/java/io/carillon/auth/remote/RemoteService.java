@@ -82,7 +82,7 @@ public final class RemoteService implements AutoCloseable {
 
     /** The response's body. Fails unless the status is 200. */
     private CompletableFuture<String> send(HttpRequest request) {
-        return exchange(request).thenApply(RemoteService::body);
+        return exchange(request).thenApply(this::body);
     }
 
     /** The response, whatever its status. */
@@ -104,10 +104,13 @@ public final class RemoteService implements AutoCloseable {
     }
 
     /** Throws {@link CompletionException} unless the status is 200. */
-    public static String body(HttpResponse<String> answer) {
+    public String body(HttpResponse<String> answer) {
         if (answer.statusCode() != OK) {
             throw new CompletionException(
-                    new IOException(answer.uri() + " answered with " + answer.statusCode()));
+                    new IOException(
+                            config.type().display(answer.uri())
+                                    + " answered with "
+                                    + answer.statusCode()));
         }
         return answer.body();
     }
@@ -137,6 +140,6 @@ public final class RemoteService implements AutoCloseable {
 
     @Override
     public String toString() {
-        return config.url().toString();
+        return config.toString();
     }
 }

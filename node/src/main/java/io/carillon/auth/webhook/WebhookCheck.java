@@ -192,13 +192,10 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
             // Says now what it would say of each request: some names are not for us to set.
             var _ = HttpRequest.newBuilder().header(parts[0], parts[1]);
             return parts;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) { // its message quotes the value
             throw new AuthException(
                     file
-                            + " is not one line NAME: VALUE, such as Authorization: Bearer ... ("
-                            + e.getMessage()
-                            + ")",
-                    e);
+                            + " is not one line NAME: VALUE, such as Authorization: Bearer ..., or names a reserved header such as Host");
         } catch (CharacterCodingException e) {
             throw new AuthException(file + " " + e.getMessage(), e);
         } catch (IOException e) {

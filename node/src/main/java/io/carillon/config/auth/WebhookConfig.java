@@ -51,7 +51,7 @@ public record WebhookConfig(
     public static final Key<URI> URL =
             KEYS.optional(
                     "auth.http.url",
-                    ServiceUrl.TYPE,
+                    ServiceUrl.WEBHOOK,
                     "https://accounts.example.org/mqtt",
                     "Authentication webhook: receives a JSON POST for clients that no other method recognizes");
 
@@ -130,7 +130,11 @@ public record WebhookConfig(
                 .map(
                         url ->
                                 new WebhookConfig(
-                                        new RemoteConfig(url, values.find(CA), values.get(TIMEOUT)),
+                                        new RemoteConfig(
+                                                url,
+                                                values.find(CA),
+                                                values.get(TIMEOUT),
+                                                ServiceUrl.WEBHOOK),
                                         values.find(HEADER_FILE),
                                         values.get(CALLS_MAX),
                                         values.get(CACHE),

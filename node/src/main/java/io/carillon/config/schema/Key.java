@@ -34,6 +34,11 @@ public record Key<T>(
         return kind == Kind.SECRET;
     }
 
+    /** A value as it may be shown. */
+    public String display(T value) {
+        return secret() ? Masking.MASK : type.display(value);
+    }
+
     /** The path with the user's name in place of {@code *}. */
     public String path(String name) {
         return path.replace("*", name);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names the form of a name
  * @param form the same in words
+ * @param mask from an entry's name and text to what may be shown
  */
-public record Mapping<T>(Pattern names, String form, ValueType<T> values)
+public record Mapping<T>(
+        Pattern names, String form, ValueType<T> values, BinaryOperator<String> mask)
         implements ValueType<Map<String, T>> {
 
     @Override
@@ -28,24 +31,54 @@ public record Mapping<T>(Pattern names, String form, ValueType<T> values)
             String[] halves = item.split("=", 2);
             String name = halves[0].strip();
             if (halves.length < 2) {
-                throw new InvalidValue(Types.quote(name) + " is not NAME=VALUE");
+                throw new InvalidValue( // Not quoted: it may be the rest of a secret that has a
+                        // comma.
+                        "entry " + (entries.size() + 1) + " is not NAME=VALUE");
             }
             if (!names.matcher(name).matches()) {
-                throw new InvalidValue(Types.quote(name) + " is not " + form);
+                throw new InvalidValue(
+                        Types.quote(name.replaceFirst(":.+", ":" + Masking.MASK))
+                                + " is not "
+                                + form);
             }
-            if (entries.put(name, values.parse(halves[1].strip())) != null) {
+            if (entries.put(name, parse(name, halves[1].strip())) != null) {
                 throw new InvalidValue(Types.quote(name) + " is given twice");
             }
         }
         return Collections.unmodifiableMap(entries);
     }
 
+    private T parse(String name, String text) throws InvalidValue {
+        try {
+            return values.parse(text);
+        } catch (InvalidValue e) {
+            throw new InvalidValue(
+                    String.valueOf(e.getMessage())
+                            .replace(Types.quote(text), Types.quote(mask.apply(name, text))));
+        }
+    }
+
     @Override
     public String format(Map<String, T> value) {
+        return write(value, (_, text) -> text);
+    }
+
+    @Override
+    public String display(Map<String, T> value) {
+        return write(value, mask);
+    }
+
+    private String write(Map<String, T> value, BinaryOperator<String> shown) {
         return Items.join(
                 ", ",
                 value.entrySet().stream()
-                        .map(each -> each.getKey() + "=" + values.format(each.getValue()))
+                        .map(
+                                each ->
+                                        each.getKey()
+                                                + "="
+                                                + shown.apply(
+                                                        each.getKey(),
+                                                        values.format(each.getValue())))
                         .toList());
     }
 

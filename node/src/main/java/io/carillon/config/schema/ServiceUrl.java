@@ -5,12 +5,18 @@ import static io.carillon.config.schema.Types.quote;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The URL of a service that decides on clients: nobody on the way may read or change answers. */
 public final class ServiceUrl implements ValueType<URI> {
-    public static final ServiceUrl TYPE = new ServiceUrl();
+    public static final ServiceUrl TYPE = new ServiceUrl(Masking::url);
+    public static final ServiceUrl WEBHOOK = new ServiceUrl(Masking::webhookUrl);
 
-    private ServiceUrl() {}
+    private final UnaryOperator<String> mask;
+
+    private ServiceUrl(UnaryOperator<String> mask) {
+        this.mask = mask;
+    }
 
     @Override
     public URI parse(String text) throws InvalidValue {
@@ -30,7 +36,7 @@ public final class ServiceUrl implements ValueType<URI> {
             // The message below says more.
         }
         throw new InvalidValue(
-                quote(UrlSecrets.mask(text))
+                quote(mask.apply(text))
                         + " is not a URL that starts with https://, or with http:// for this host"
                         + " only, such as https://login.example.org/keys");
     }
@@ -42,7 +48,7 @@ public final class ServiceUrl implements ValueType<URI> {
 
     @Override
     public String display(URI value) {
-        return UrlSecrets.mask(format(value));
+        return mask.apply(format(value));
     }
 
     @Override

@@ -292,9 +292,12 @@ public final class Types {
         };
     }
 
-    /** The text in quotes, cut if it is long, without control characters: safe to print. */
+    /**
+     * The text in quotes, cut if it is long, without secrets and control characters: safe to print.
+     */
     public static String quote(String text) {
-        String shown = text.length() > 80 ? text.substring(0, 80) + "…" : text;
+        String masked = Masking.rejected(text.substring(0, Math.min(text.length(), 2_000)));
+        String shown = masked.length() > 80 ? masked.substring(0, 80) + "…" : masked;
         return "'" + shown.replaceAll("\\p{Cc}", "?") + "'";
     }
 }

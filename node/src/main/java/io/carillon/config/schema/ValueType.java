@@ -18,7 +18,7 @@ public interface ValueType<T> {
 
     /** Like {@link #format}, with any secret part masked. */
     default String display(T value) {
-        return format(value);
+        return Masking.urlsIn(format(value));
     }
 
     /** What it takes, for people: each word that it knows, and what else there may be. */

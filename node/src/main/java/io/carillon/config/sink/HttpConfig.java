@@ -3,6 +3,7 @@ package io.carillon.config.sink;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.Types;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +29,6 @@ public record HttpConfig(
                     "(?i)connection|content-length|expect|host|upgrade|transfer-encoding|idempotency-key");
     private static final Pattern HEADER_TEXT = Pattern.compile("[ -~]*");
 
-    private static final Pattern SECRET_HEADER =
-            Pattern.compile("(?i)auth|cookie|credential|key|pass|secret|sig|token");
-
     static final KeyGroup KEYS = new KeyGroup();
 
     private static final Key<UrlTemplate> URL =
@@ -55,7 +53,7 @@ public record HttpConfig(
     private static final Key<Map<String, Template>> HEADERS =
             KEYS.optional(
                     "sinks.*.http.headers",
-                    new Mapping<>(HEADER, "the name of a header", Template.TYPE),
+                    new Mapping<>(HEADER, "the name of a header", Template.TYPE, Masking::header),
                     "X-Device=${client}",
                     "Templates for additional HTTP headers, by name");
     private static final Key<String> TOKEN_HEADER =
@@ -65,11 +63,6 @@ public record HttpConfig(
                     "Authorization",
                     "Header for a password without a user: Authorization sends it as a bearer token, any other"
                             + " header verbatim");
-
-    /** Whether the name of a header suggests that its value is a credential. */
-    public static boolean isSecretHeader(String name) {
-        return SECRET_HEADER.matcher(name).find();
-    }
 
     static boolean asksForTls(SinkValues sink) {
         return sink.find(URL).filter(UrlTemplate::isSecure).isPresent();

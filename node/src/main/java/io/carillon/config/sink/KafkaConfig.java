@@ -4,6 +4,7 @@ import io.carillon.config.schema.BindAddress;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.ServiceUrl;
 import io.carillon.config.schema.Types;
@@ -104,7 +105,8 @@ public record KafkaConfig(
                     new Mapping<>(
                             Pattern.compile("\\P{Cntrl}{1,256}"),
                             "the name of a header",
-                            Template.TYPE),
+                            Template.TYPE,
+                            Masking::header),
                     "client=${client}",
                     "Templates for record headers, by name");
     private static final Key<Compression> COMPRESSION =
@@ -138,7 +140,8 @@ public record KafkaConfig(
                     new Mapping<>(
                             Pattern.compile("[a-z][a-z0-9._-]*"),
                             "the name of a Kafka producer property",
-                            Types.text(Pattern.compile("\\P{Cntrl}*"), "one line")),
+                            Types.text(Pattern.compile("\\P{Cntrl}*"), "one line"),
+                            Masking::property),
                     "max.request.size=16777216",
                     "Additional Kafka producer properties, by name");
 

@@ -3,6 +3,7 @@ package io.carillon.config.sink;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Types;
 import java.net.URI;
@@ -62,7 +63,8 @@ public record PostgresConfig(
                     new Mapping<>(
                             Pattern.compile("\\P{Cntrl}{1,63}"),
                             "the name of a column",
-                            Template.BODY),
+                            Template.BODY,
+                            Masking::namedValue),
                     "time=${time}, device=${client}, celsius=${payload.temperature}",
                     "Templates for the columns of an existing table, by column name");
 

@@ -1,7 +1,7 @@
 package io.carillon.config.sink;
 
 import io.carillon.config.schema.InvalidValue;
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ValueType;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -50,7 +50,7 @@ record TargetUrl(List<String> schemes, String example) implements ValueType<URI>
 
     @Override
     public String display(URI value) {
-        return UrlSecrets.mask(format(value));
+        return Masking.url(format(value));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.config.sink;
 
 import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.ValueType;
 import java.util.ArrayList;
@@ -117,6 +118,11 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         @Override
         public String format(Template value) {
             return value.source();
+        }
+
+        @Override
+        public String display(Template value) {
+            return Masking.body(Masking.urlsIn(value.source()));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.carillon.config.sink;
 
 import io.carillon.config.schema.InvalidValue;
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ValueType;
 import java.util.List;
 import java.util.Objects;
@@ -50,8 +50,7 @@ public record UrlTemplate(String scheme, String authority, Template path, Templa
 
     @Override
     public String toString() {
-        String rest = path.source() + query.source();
-        return origin() + (rest.length() > 1 ? "/" + UrlSecrets.MASK : rest);
+        return Masking.webhookUrl(origin() + path.source() + query.source());
     }
 
     private static final class Type implements ValueType<UrlTemplate> {

@@ -2,7 +2,7 @@ package io.carillon.sink.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.sink.HttpConfig;
 import io.carillon.config.sink.UrlTemplate;
 import java.net.URLDecoder;
@@ -27,9 +27,15 @@ final class ResponseExcerpts {
         UrlTemplate url = config.url();
         Stream<String> headers =
                 config.headers().entrySet().stream()
-                        .filter(each -> HttpConfig.isSecretHeader(each.getKey()))
+                        .filter(
+                                each ->
+                                        Masking.header(each.getKey(), each.getValue().source())
+                                                .equals(Masking.MASK))
                         .flatMap(each -> each.getValue().texts().stream())
                         .filter(text -> text.length() >= SECRET_LENGTH_MIN);
+        Stream<String> body =
+                config.body().stream()
+                        .flatMap(template -> Masking.secretsOfBody(template.source()));
         Optional<String> basic =
                 user.flatMap(name -> password.map(text -> name + ":" + text))
                         .map(pair -> Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
@@ -43,7 +49,7 @@ final class ResponseExcerpts {
                         .flatMap(part -> Stream.of(part, decoded(part)))
                         .filter(part -> part.length() >= SECRET_LENGTH_MIN);
         secrets =
-                Stream.of(parts, headers, password.stream(), basic.stream())
+                Stream.of(parts, headers, body, password.stream(), basic.stream())
                         .flatMap(Function.identity())
                         .sorted(Comparator.comparingInt(String::length).reversed())
                         .toList();
@@ -60,7 +66,7 @@ final class ResponseExcerpts {
     String of(String body) {
         String text = body;
         for (String secret : secrets) {
-            text = text.replace(secret, UrlSecrets.MASK);
+            text = text.replace(secret, Masking.MASK);
         }
         return text.substring(0, Math.min(text.length(), CHARACTERS_MAX))
                 .replaceAll("[\\p{Cntrl}\\s]+", " ");

@@ -1,6 +1,6 @@
 package io.carillon.sink.kafka;
 
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.sink.KafkaConfig;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
@@ -241,7 +241,7 @@ public final class KafkaTarget implements SinkTarget {
         String masked =
                 config.tokenUrl()
                         .map(URI::getRawQuery)
-                        .map(query -> reason.replace(query, UrlSecrets.MASK))
+                        .map(query -> reason.replace(query, Masking.MASK))
                         .orElse(reason);
         return new IOException(
                 "Kafka at "

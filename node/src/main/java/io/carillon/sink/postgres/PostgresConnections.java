@@ -2,7 +2,7 @@ package io.carillon.sink.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.sink.api.TargetSetup;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class PostgresConnections {
                     new Driver().connect(jdbc, settings), "a URL of PostgreSQL");
         } catch (SQLException e) {
             throw new IOException(
-                    new PostgresErrors(config, setup).describe(e).replace(options, UrlSecrets.MASK),
+                    new PostgresErrors(config, setup).describe(e).replace(options, Masking.MASK),
                     e);
         }
     }

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /** A client by the JDK's DTLS. One thread. */
-final class DtlsClient implements AutoCloseable {
+public final class DtlsClient implements AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     final SnSocket socket;
@@ -28,12 +28,17 @@ final class DtlsClient implements AutoCloseable {
 
     /** One at a socket that is there. */
     DtlsClient(SSLContext context, SnSocket socket) {
+        this(context.createSSLEngine(), socket);
+    }
+
+    /** An engine that was created for a host and port resumes sessions. */
+    public DtlsClient(SSLEngine engine, SnSocket socket) {
         this.socket = socket;
-        engine = context.createSSLEngine();
+        this.engine = engine;
         engine.setUseClientMode(true);
     }
 
-    DtlsClient handshake() throws SSLException {
+    public DtlsClient handshake() throws SSLException {
         engine.beginHandshake();
         while (true) {
             switch (engine.getHandshakeStatus()) {
@@ -80,11 +85,11 @@ final class DtlsClient implements AutoCloseable {
         return result;
     }
 
-    void send(byte[] bytes) throws SSLException {
+    public void send(byte[] bytes) throws SSLException {
         socket.send(wrap(ByteBuffer.wrap(bytes)));
     }
 
-    byte[] receive() throws SSLException {
+    public byte[] receive() throws SSLException {
         while (received.isEmpty()) {
             unwrap(ByteBuffer.wrap(socket.receive()));
             if (engine.isInboundDone()) {
