@@ -1,36 +1,24 @@
 package io.carillon.config;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Mapping;
 import io.carillon.config.schema.Types;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MaskingTest {
-    @Test
-    void noKeyShowsTheCredentialsOfAUrl() {
-        assertAll(
-                CarillonConfig.KEYS.all().stream()
-                        .filter(key -> !key.type().equals(Types.PATH))
-                        .flatMap(
-                                key ->
-                                        Stream.of(
-                                                        "https://ann:PLANTED@example.org/",
-                                                        "https://example.org/?k=PLANTED")
-                                                .map(
-                                                        url ->
-                                                                () ->
-                                                                        assertClean(
-                                                                                key.path()
-                                                                                        + ": "
-                                                                                        + shownOrRejected(
-                                                                                                key,
-                                                                                                url)))));
+    @ParameterizedTest
+    @ValueSource(strings = {"https://ann:PLANTED@example.org/", "https://example.org/?k=PLANTED"})
+    void noKeyShowsTheCredentialsOfAUrl(String url) {
+        for (Key<?> key : CarillonConfig.KEYS.all()) {
+            if (!key.type().equals(Types.PATH)) {
+                String text = key.type() instanceof Mapping<?> ? "name=" + url : url;
+                assertClean(key.path() + ": " + shownOrRejected(key, text));
+            }
+        }
     }
 
     private static <T> String shownOrRejected(Key<T> key, String text) {

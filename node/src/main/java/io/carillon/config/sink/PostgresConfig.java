@@ -64,7 +64,7 @@ public record PostgresConfig(
                             Pattern.compile("\\P{Cntrl}{1,63}"),
                             "the name of a column",
                             Template.BODY,
-                            Masking::namedValue),
+                            (name, text) -> Masking.namedValue(name, Masking.urlsIn(text))),
                     "time=${time}, device=${client}, celsius=${payload.temperature}",
                     "Templates for the columns of an existing table, by column name");
 

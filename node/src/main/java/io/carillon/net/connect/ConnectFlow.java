@@ -190,10 +190,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         accepted = verdict;
         Connect asked = agreed.connect();
         Identity identity = verdict.identity();
-        Instant certificateEnd = ClientCertificate.end(connection.channel());
-        if (certificateEnd != null && !broker.clock().instant().isBefore(certificateEnd)) {
-            connection.close(
-                    ReasonCode.NOT_AUTHORIZED, "its certificate expired after the TLS handshake");
+        // The timer of an open connection would leave it a moment to publish.
+        if (hasPassed(identity.grant().expiry())
+                || hasPassed(ClientCertificate.end(connection.channel()))) {
+            connection.close(ReasonCode.NOT_AUTHORIZED, "its credentials have expired");
             return;
         }
         AccessDecision permission = broker.access().whyConnect(identity);
@@ -272,6 +272,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 broker.features().shards().presence().getAsBoolean()
                                         ? connection.address()
                                         : null));
+    }
+
+    private boolean hasPassed(@Nullable Instant expiry) {
+        return expiry != null && !broker.clock().instant().isBefore(expiry);
     }
 
     /** The shard says that the client is in. */

@@ -17,6 +17,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +75,38 @@ class LinkTlsTest {
             b.to(a);
             a.expect("up b 1");
             b.expect("up a 1");
+        }
+    }
+
+    @Test
+    void anExpiredCaIsAcceptedOnlyWhereItIsAllowed() throws Exception {
+        X509Bundle expired =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=Expired")
+                        .notAfter(Instant.now().minusSeconds(60))
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned();
+        Files.writeString(folder.resolve("ca.pem"), expired.getCertificatePEM());
+        LinkTls strict = files("a", expired);
+        LinkTls lenient =
+                new LinkTls(
+                        strict.certificate(),
+                        strict.privateKey(),
+                        strict.authority(),
+                        strict.reader(),
+                        false,
+                        true);
+        try (RefusalTexts texts = new RefusalTexts();
+                GrpcNode a = node("a", strict);
+                GrpcNode b = node("b", lenient);
+                GrpcNode c = node("c", lenient)) {
+            a.to(b);
+            assertNotNull(texts.next("tls.allowExpiredCa"));
+            b.to(c);
+            c.to(b);
+            c.expect("up b 1");
+            assertTrue(a.events.isEmpty());
         }
     }
 
