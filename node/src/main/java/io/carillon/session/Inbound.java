@@ -71,6 +71,10 @@ public final class Inbound {
         private final List<SelectedMember> picks;
         private @Nullable PublishOutcome outcome;
         private boolean waiting;
+
+        /** It came on an earlier connection, and gets no PUBREC until it is retransmitted. */
+        private boolean orphaned;
+
         private boolean restored;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
@@ -179,6 +183,12 @@ public final class Inbound {
             if (attempt != null && known.attempt != null && attempt.isAfter(known.attempt)) {
                 attempt = known.attempt;
             }
+            if (known.orphaned) {
+                known.orphaned = false;
+                unanswered.remove(known);
+                unanswered.add(known);
+                answer(effects);
+            }
             return null; // its first routing will answer, in its turn
         }
         Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
@@ -254,12 +264,13 @@ public final class Inbound {
         return aborted;
     }
 
-    /** A new connection retransmits what was rejected without a number. */
+    /** A new connection retransmits all that is unanswered. */
     void attached() {
         announced = null;
         attempt = null;
         aborted = false;
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
+        unanswered.forEach(exchange -> exchange.orphaned = true);
         unnumbered = null;
     }
 
@@ -345,6 +356,10 @@ public final class Inbound {
                 fail(first, answer, effects);
             }
             first.message = null;
+            if (first.orphaned) {
+                first.orphaned = false;
+                continue;
+            }
             // [MQTT-4.3.3-8]
             effects.sendAfterCommit(
                     new Pubrec(
@@ -384,7 +399,8 @@ public final class Inbound {
         Exchange exchange = close(packetId);
         boolean wasRefused = refused != null && refused.forget(packetId, effects);
         if (exchange == null && !wasRefused) {
-            effects.send(new Pubcomp(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
+            // An earlier PUBREL may not be durable yet.
+            effects.sendAfterCommit(new Pubcomp(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
             return;
         }
         if (exchange != null) {

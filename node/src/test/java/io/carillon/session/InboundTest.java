@@ -200,4 +200,20 @@ class InboundTest {
         bench.session.routed(publish(1, false), Reason.NOT_SENT.because("too large"), bench);
         assertEquals(2, publish(1, true).sequence().number());
     }
+
+
+    /** A second PUBREC could acknowledge the next message with that identifier. */
+    @Test
+    void aNewConnectionGetsOnePubrecPerRetransmissionInItsOrder() {
+        routed(publish(1, false), ReasonCode.SUCCESS);
+        Exchange second = publish(2, false);
+        Exchange third = publish(3, false);
+        bench.attach(16);
+        assertEquals(List.of(), routed(second, ReasonCode.SUCCESS));
+        for (int id = 1; id <= 3; id++) {
+            assertNull(publish(id, true));
+        }
+        assertEquals(List.of("pubrec #1", "pubrec #2"), bench.take());
+        assertEquals(List.of("pubrec #3"), routed(third, ReasonCode.SUCCESS));
+    }
 }

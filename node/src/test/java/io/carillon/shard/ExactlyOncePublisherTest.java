@@ -185,4 +185,17 @@ class ExactlyOncePublisherTest {
         passSteadily();
         assertEquals(List.of(), node.rows(Spaces.ORIGINS));
     }
+
+
+    @Test
+    void aPubrelRepeatedAfterAReattachGetsOnePubcompAfterTheCommit() {
+        publisher.send(publish(1, "x", false));
+        publisher.take();
+        publisher.send(new Pubrel(1));
+        publisher = publisher.reattach();
+        publisher.send(new Pubrel(1));
+        node.runWithoutSync();
+        assertEquals(List.of(), publisher.channel.sent);
+        assertEquals(1, publisher.take().size());
+    }
 }

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.shard.api.ReattachRequest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -113,6 +114,14 @@ final class TestClient {
 
     static TestClient durable(TestNode node, String id) {
         return connect(node, id, Options.DURABLE);
+    }
+
+    /** The same connection, which announces itself to the leader again. */
+    TestClient reattach() {
+        TestClient next = new TestClient(node, id);
+        next.channel.attached = channel.attached;
+        node.shards.reattach(new ReattachRequest(id, new Principal("user", Set.of()), channel.attachment(), true, true, 65_535, next.channel, null));
+        return next;
     }
 
     boolean sessionPresent() {

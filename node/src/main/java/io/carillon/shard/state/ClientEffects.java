@@ -86,11 +86,12 @@ public final class ClientEffects implements Effects {
             packets.add(packet);
             return;
         }
-        long attachment = client.attachment;
+        // A connection that reattaches has a new channel, and repeats its requests.
+        ClientChannel requester = client.channel;
         journal.whenDurable(
                 () -> {
                     ClientChannel channel = client.listening();
-                    if (channel != null && client.attachment == attachment) {
+                    if (channel != null && channel.equals(requester)) {
                         channel.send(List.of(packet));
                     }
                 });
