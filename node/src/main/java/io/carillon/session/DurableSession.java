@@ -1,5 +1,6 @@
 package io.carillon.session;
 
+import java.util.Objects;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
@@ -179,6 +180,12 @@ public final class DurableSession {
     public void attach(int receiveMaximum) {
         outbox.attach(receiveMaximum);
         inbound.attached();
+    }
+
+    /** Like {@link #attach}, for a connection that continues and has not waited for a commit. */
+    public void reattach(int receiveMaximum) {
+        attach(receiveMaximum);
+        Objects.requireNonNull(outbox.sender()).reattached();
     }
 
     /** The client is gone. */

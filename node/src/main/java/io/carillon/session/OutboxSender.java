@@ -39,6 +39,9 @@ public final class OutboxSender {
     private long reservedAt;
     private long unreservedAt;
 
+    /** The change that a repeated PUBREL waits for; negative until the first one is due. */
+    private long releasedAt;
+
     private boolean paused;
     private boolean rewound;
     private boolean hasWithheld;
@@ -97,6 +100,18 @@ public final class OutboxSender {
                 && queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1);
     }
 
+    /** The connection's last PUBRECs may not be durable yet. */
+    void reattached() {
+        releasedAt = -1;
+    }
+
+    private boolean areReleasesDurable() {
+        if (releasedAt < 0) {
+            releasedAt = queue.unsettle();
+        }
+        return queue.isSettled(releasedAt);
+    }
+
     /** Sends nothing until {@link #rewind}. */
     public void pause() {
         paused = true;
@@ -123,7 +138,7 @@ public final class OutboxSender {
         while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
             Queued next = ready.first();
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
-            if (packetId == 0 || inflight.containsKey(packetId)) {
+            if (packetId == 0 || inflight.containsKey(packetId) || (next.released() && !areReleasesDurable())) {
                 return;
             }
             ready.removeFirst();
@@ -267,7 +282,8 @@ public final class OutboxSender {
         int packetId = packet.packetId();
         Sent sent = inflight.get(packetId);
         if (sent == null) {
-            if (!packet.reason().isError()) {
+            // After a PUBREL, the client would take a pending retransmission for a new message.
+            if (!packet.reason().isError() && !mayRetransmit(packetId)) {
                 effects.send(new Pubrel(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
             }
             return;
@@ -287,6 +303,12 @@ public final class OutboxSender {
             queue.released(sent, effects);
         }
         effects.sendAfterCommit(new Pubrel(packetId)); // [MQTT-4.3.3-4]
+    }
+
+    private boolean mayRetransmit(int packetId) {
+        WithheldMessages withheld = queue.withheld();
+        long seq = ready.nextSeq() + Math.floorMod(packetId - 1 - ready.nextSeq(), Queued.PACKET_IDS);
+        return seq < queue.sentSeq() || (withheld != null && withheld.isReserved(packetId));
     }
 
     /** PUBCOMP: the exchange is over and the packet identifier free. */

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.mqtt.packet.Pubrec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -197,5 +198,30 @@ class ExactlyOncePublisherTest {
         node.runWithoutSync();
         assertEquals(List.of(), publisher.channel.sent);
         assertEquals(1, publisher.take().size());
+    }
+
+
+    /** Otherwise the next leader repeats a PUBLISH that the subscriber has released. */
+    @Test
+    void aReattachedSubscriberGetsNoPubrelBeforeItsPubrecIsDurable() {
+        TestClient subscriber = TestClient.durable(node, "s").subscribe("a", QoS.EXACTLY_ONCE);
+        publisher.send(publish(1, "x", false));
+        assertEquals(List.of("publish a=x q2 #1"), subscriber.take());
+        subscriber.send(new Pubrec(1));
+        subscriber = subscriber.reattach();
+        node.runWithoutSync();
+        assertEquals(List.of(), subscriber.channel.sent);
+        assertEquals(List.of("pubrel #1"), subscriber.take());
+    }
+
+    @Test
+    void aPubrecThatPrecedesTheRetransmissionReleasesNothing() {
+        TestClient subscriber = TestClient.durable(node, "s").subscribe("a", QoS.EXACTLY_ONCE);
+        publisher.send(publish(1, "x", false), publish(2, "y", false));
+        assertEquals(2, subscriber.take().size());
+        subscriber = TestClient.connect(node, "s", TestClient.Options.DURABLE.window(1));
+        assertEquals(1, subscriber.take().size());
+        subscriber.send(new Pubrec(1), new Pubrec(2));
+        assertEquals(List.of("pubrel #1"), subscriber.take());
     }
 }

@@ -376,7 +376,7 @@ public final class Attachments {
         client.answered = true;
         DurableSession session = client.session;
         if (session != null) {
-            session.attach(request.receiveMaximum()); // as after a crash: its window is sent again
+            session.reattach(request.receiveMaximum()); // its window is sent again
         }
         goOnline(client);
     }
