@@ -186,6 +186,7 @@ public final class DurableSession {
     public void reattach(int receiveMaximum) {
         attach(receiveMaximum);
         Objects.requireNonNull(outbox.sender()).reattached();
+        inbound.reattached();
     }
 
     /** The client is gone. */

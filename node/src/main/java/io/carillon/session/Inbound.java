@@ -45,6 +45,14 @@ public final class Inbound {
     /** The highest number of those that did. */
     private long lastAgain;
 
+    /** The connection began at an earlier leader, and does not repeat what that one answered. */
+    private boolean reattached;
+
+    /** The connection has sent a message that is numbered above all restored ones. */
+    private boolean pastRestored;
+
+    private long lastRestored;
+
     /** The last rejection before numbering, and the last time at which it was still unanswered. */
     private @Nullable Exchange unnumbered;
 
@@ -122,6 +130,7 @@ public final class Inbound {
     /** The highest number that was ever given, or one below. */
     void restore(long number) {
         lastNumber = Math.max(lastNumber, number);
+        lastRestored = lastNumber;
     }
 
     void restore(int packetId, RefusalRow row) {
@@ -179,6 +188,13 @@ public final class Inbound {
     @Nullable Exchange publish(
             Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
+        if (known != null && known.restored && pastRestored) {
+            // Shards that have the higher number would take it for a duplicate.
+            cameAgain(known);
+            close(known.packetId);
+            return publish(packet, known.picks, nowMillis, effects);
+        }
+        pastRestored |= known != null && known.sequence.number() > lastRestored;
         if (known != null && known.waiting) {
             if (attempt != null && known.attempt != null && attempt.isAfter(known.attempt)) {
                 attempt = known.attempt;
@@ -200,6 +216,7 @@ public final class Inbound {
             open(exchange);
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
+        pastRestored |= exchange.sequence.number() > lastRestored;
         exchange.message = packet.message();
         exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;
@@ -269,9 +286,15 @@ public final class Inbound {
         announced = null;
         attempt = null;
         aborted = false;
+        reattached = false;
+        pastRestored = false;
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
         unanswered.forEach(exchange -> exchange.orphaned = true);
         unnumbered = null;
+    }
+
+    void reattached() {
+        reattached = true;
     }
 
     /**
@@ -317,10 +340,10 @@ public final class Inbound {
      * message could not be stored, and neither the client nor the next leader heard of it.
      *
      * <p>Not what stands before a message that has come again: they come in their order, so that
-     * one was answered, though the client may not have read it.
+     * one was answered, though the client may not have read it. On a reattached connection any of them may have been answered, so each is renumbered only if it follows a new number.
      */
     private void dropRestored(Effects effects) {
-        if (restored == 0) {
+        if (restored == 0 || reattached) {
             return;
         }
         for (Exchange each : List.copyOf(exchanges.values())) {

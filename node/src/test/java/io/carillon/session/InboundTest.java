@@ -216,4 +216,28 @@ class InboundTest {
         assertEquals(List.of("pubrec #1", "pubrec #2"), bench.take());
         assertEquals(List.of("pubrec #3"), routed(third, ReasonCode.SUCCESS));
     }
+
+
+    /** Its PUBREC is still on a slow link during the failover, and is then lost with that link. */
+    @Test
+    void aNewMessageAfterAFailoverDoesNotRenumberAnAnsweredOne() {
+        bench.session.restore(1, new InboundRow(8, List.of()));
+        bench.session.reattach(16);
+        assertEquals(9, publish(2, true).sequence().number());
+        bench.attach(16);
+        assertEquals(8, publish(1, true).sequence().number());
+    }
+
+    @Test
+    void afterAFailoverARetransmissionBehindANewNumberIsRenumbered() {
+        bench.session.restore(2, new InboundRow(7, List.of()));
+        bench.session.restore(3, new InboundRow(8, List.of()));
+        bench.session.reattach(16);
+        assertEquals(9, publish(1, true).sequence().number());
+        assertEquals(10, publish(2, true).sequence().number());
+        bench.attach(16);
+        assertNull(publish(2, true));
+        assertEquals(11, publish(3, true).sequence().number());
+        assertEquals(3, bench.session.inbound().open());
+    }
 }
