@@ -168,6 +168,20 @@ public final class Inbound {
         return !unanswered.isEmpty();
     }
 
+    /** True if exchanges are open, and all of them only wait for their PUBREL. */
+    public boolean isRouted() {
+        return !exchanges.isEmpty()
+                && exchanges.values().stream().allMatch(each -> each.outcome != null);
+    }
+
+    /** The session was {@link #isRouted} when it was evicted. */
+    public void restoreRouted() {
+        for (Exchange each : exchanges.values()) {
+            cameAgain(each);
+            each.outcome = PublishOutcome.Stored.STORED;
+        }
+    }
+
     /** How many exchanges are open. */
     public int open() {
         return exchanges.size();
@@ -340,7 +354,8 @@ public final class Inbound {
      * message could not be stored, and neither the client nor the next leader heard of it.
      *
      * <p>Not what stands before a message that has come again: they come in their order, so that
-     * one was answered, though the client may not have read it. On a reattached connection any of them may have been answered, so each is renumbered only if it follows a new number.
+     * one was answered, though the client may not have read it. On a reattached connection any of
+     * them may have been answered, so each is renumbered only if it follows a new number.
      */
     private void dropRestored(Effects effects) {
         if (restored == 0 || reattached) {

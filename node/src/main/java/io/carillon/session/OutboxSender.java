@@ -138,7 +138,9 @@ public final class OutboxSender {
         while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
             Queued next = ready.first();
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
-            if (packetId == 0 || inflight.containsKey(packetId) || (next.released() && !areReleasesDurable())) {
+            if (packetId == 0
+                    || inflight.containsKey(packetId)
+                    || (next.released() && !areReleasesDurable())) {
                 return;
             }
             ready.removeFirst();
@@ -307,7 +309,8 @@ public final class OutboxSender {
 
     private boolean mayRetransmit(int packetId) {
         WithheldMessages withheld = queue.withheld();
-        long seq = ready.nextSeq() + Math.floorMod(packetId - 1 - ready.nextSeq(), Queued.PACKET_IDS);
+        long seq =
+                ready.nextSeq() + Math.floorMod(packetId - 1 - ready.nextSeq(), Queued.PACKET_IDS);
         return seq < queue.sentSeq() || (withheld != null && withheld.isReserved(packetId));
     }
 

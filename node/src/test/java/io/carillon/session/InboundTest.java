@@ -201,7 +201,6 @@ class InboundTest {
         assertEquals(2, publish(1, true).sequence().number());
     }
 
-
     /** A second PUBREC could acknowledge the next message with that identifier. */
     @Test
     void aNewConnectionGetsOnePubrecPerRetransmissionInItsOrder() {
@@ -216,7 +215,6 @@ class InboundTest {
         assertEquals(List.of("pubrec #1", "pubrec #2"), bench.take());
         assertEquals(List.of("pubrec #3"), routed(third, ReasonCode.SUCCESS));
     }
-
 
     /** Its PUBREC is still on a slow link during the failover, and is then lost with that link. */
     @Test

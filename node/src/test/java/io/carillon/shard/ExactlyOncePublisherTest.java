@@ -1,11 +1,11 @@
 package io.carillon.shard;
 
-import io.carillon.mqtt.packet.Pubrec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
@@ -187,7 +187,6 @@ class ExactlyOncePublisherTest {
         assertEquals(List.of(), node.rows(Spaces.ORIGINS));
     }
 
-
     @Test
     void aPubrelRepeatedAfterAReattachGetsOnePubcompAfterTheCommit() {
         publisher.send(publish(1, "x", false));
@@ -199,7 +198,6 @@ class ExactlyOncePublisherTest {
         assertEquals(List.of(), publisher.channel.sent);
         assertEquals(1, publisher.take().size());
     }
-
 
     /** Otherwise the next leader repeats a PUBLISH that the subscriber has released. */
     @Test
@@ -223,5 +221,21 @@ class ExactlyOncePublisherTest {
         assertEquals(1, subscriber.take().size());
         subscriber.send(new Pubrec(1), new Pubrec(2));
         assertEquals(List.of("pubrel #1"), subscriber.take());
+    }
+
+    @Test
+    void aRetransmissionAfterAnEvictionDoesNotReachACleanSessionAgain() {
+        node = TestNode.start(1, TestNode.evicting(TestNode.SETTINGS, 0));
+        node.trie.subscribe(
+                RecordingLoop.subscriber("clean"), TestClient.subscription("a", QoS.EXACTLY_ONCE));
+        publisher = TestClient.durable(node, "p");
+        publisher.send(publish(1, "x", false));
+        publisher.vanish();
+        node.advanceSeconds(2);
+        assertEquals(1, node.metrics.sessionsEvicted.get());
+        publisher = TestClient.durable(node, "p");
+        publisher.send(publish(1, "x", true));
+        assertEquals(List.of("pubrec #1"), publisher.take());
+        assertEquals(List.of("clean x"), node.deliveryLoop.got);
     }
 }

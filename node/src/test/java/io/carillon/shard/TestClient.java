@@ -1,6 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.shard.api.ReattachRequest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -25,6 +24,7 @@ import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ReattachRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -120,7 +120,16 @@ final class TestClient {
     TestClient reattach() {
         TestClient next = new TestClient(node, id);
         next.channel.attached = channel.attached;
-        node.shards.reattach(new ReattachRequest(id, new Principal("user", Set.of()), channel.attachment(), true, true, 65_535, next.channel, null));
+        node.shards.reattach(
+                new ReattachRequest(
+                        id,
+                        new Principal("user", Set.of()),
+                        channel.attachment(),
+                        true,
+                        true,
+                        65_535,
+                        next.channel,
+                        null));
         return next;
     }
 

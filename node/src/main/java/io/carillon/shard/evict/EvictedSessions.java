@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,7 @@ public final class EvictedSessions {
 
     private static final int FILTERS_CACHED = 256;
     private static final int SCAN_ROWS = 512;
+    private static final int ROUTED_MAX = 4_096;
 
     private final ShardContext shard;
     private final Host host;
@@ -53,6 +55,12 @@ public final class EvictedSessions {
     /** The first evicted subscribers of recent filters, so that a busy topic reads no index. */
     private final LinkedHashMap<String, List<String>> subscribers =
             new LinkedHashMap<>(16, 0.75f, true);
+
+    /**
+     * The last sessions evicted with routed QoS 2 messages. Their rows don't record that, and the
+     * clean sessions of a standalone node would get a retransmission twice.
+     */
+    private final LinkedHashSet<Long> routed = new LinkedHashSet<>();
 
     private boolean used;
 
@@ -184,6 +192,9 @@ public final class EvictedSessions {
         EvictedQueue queue = new EvictedQueue(shard, store, row);
         DurableSession session = queue.session;
         new StateReader(shard.number(), shard.store()).exchanges(session);
+        if (routed.remove(session.row().session())) {
+            session.inbound().restoreRouted();
+        }
         broadcasts.catchUp(List.of(queue), Long.MAX_VALUE);
         long nextBroadcast = loadedFanOut.skipPending(session.row().session());
         store.remove(queue.row(), session.subscriptions().values());
@@ -241,6 +252,12 @@ public final class EvictedSessions {
         subscribers.clear();
         for (Client client : clients) {
             DurableSession session = client.requireSubscriber().session();
+            if (session.inbound().isRouted()) {
+                routed.add(session.row().session());
+                if (routed.size() > ROUTED_MAX) {
+                    routed.removeFirst();
+                }
+            }
             host.release(client);
             usage.count(1, session);
         }
