@@ -94,14 +94,14 @@ public final class LoginSessions {
     }
 
     Caller find(String authorization, String address) throws Refused {
-        VerifiedLogin login = askIssuer(authorization, false);
+        VerifiedLogin login = askIssuer(authorization, VerifyLogin.newBuilder());
         Role role = Role.of(login.getRole()).orElseThrow(LoginSessions::expired);
         AtomicLong checkedAt = new AtomicLong(System.nanoTime());
         // A stream checks its credentials for every message: too often for a round trip.
         Caller.Credentials credentials =
                 () -> {
                     if (System.nanoTime() - checkedAt.get() > RECHECK_NANOS) {
-                        if (!askIssuer(authorization, false).equals(login)) {
+                        if (!askIssuer(authorization, VerifyLogin.newBuilder()).equals(login)) {
                             throw expired();
                         }
                         checkedAt.set(System.nanoTime());
@@ -112,14 +112,9 @@ public final class LoginSessions {
                 .withAliases(login.getAliasesList());
     }
 
-    /**
-     * Rechecks a single sign-on of this node with the identity provider, however recent the last
-     * check is.
-     */
+    /** Rechecks a single sign-on with the identity provider, however recent the last check is. */
     void confirm(String authorization) throws Refused {
-        Matcher token = BEARER.matcher(authorization);
-        Session session = token.matches() ? lookUp(digest(token.group(1)), false) : null;
-        if (session != null && !session.caller.credentials().confirm()) {
+        if (askIssuer(authorization, VerifyLogin.newBuilder().setConfirm(true)).getUnconfirmed()) {
             throw new Refused(
                     Code.UNAVAILABLE,
                     "the identity provider cannot confirm this session; try again, or use a local token");
@@ -127,17 +122,17 @@ public final class LoginSessions {
     }
 
     void end(String authorization) throws Refused {
-        askIssuer(authorization, true);
+        askIssuer(authorization, VerifyLogin.newBuilder().setEnd(true));
     }
 
-    private VerifiedLogin askIssuer(String authorization, boolean end) throws Refused {
+    private VerifiedLogin askIssuer(String authorization, VerifyLogin.Builder options)
+            throws Refused {
         Matcher token = BEARER.matcher(authorization);
         if (!token.matches()) {
             throw expired();
         }
         String issuer = new String(HexFormat.of().parseHex(token.group(2)), UTF_8);
-        VerifyLogin request =
-                VerifyLogin.newBuilder().setTokenSha256(digest(token.group(1))).setEnd(end).build();
+        VerifyLogin request = options.setTokenSha256(digest(token.group(1))).build();
         try {
             return issuer.equals(nodes.self())
                     ? verify(request)
@@ -153,11 +148,13 @@ public final class LoginSessions {
         if (session == null || !clock.instant().isBefore(session.expires)) {
             throw expired();
         }
+        boolean unconfirmed = request.getConfirm() && !session.caller.credentials().confirm();
         Role role = session.caller.credentials().currentRole();
         return VerifiedLogin.newBuilder()
                 .setUser(session.caller.name())
                 .addAllAliases(session.caller.aliases())
                 .setRole(role.toString())
+                .setUnconfirmed(unconfirmed)
                 .build();
     }
 
