@@ -59,11 +59,18 @@ final class WorkerLink implements ClientChannel {
     private final LinkedHashSet<Job> unsent = new LinkedHashSet<>();
     private final LinkedHashSet<Job> open = new LinkedHashSet<>();
 
+    /**
+     * Open jobs from former leaders. The current leader does not know them, so this link times
+     * them.
+     */
+    private final LinkedHashSet<Job> orphans = new LinkedHashSet<>();
+
     private List<WorkQueueSpec> declarations = List.of();
     private WorkQueueConfig config;
     private long attachment;
     private long unconfirmedBytes;
     private boolean watchingPermissions;
+    private boolean watchingOrphans;
     private boolean skipLogged;
     private boolean draining;
     private boolean left;
@@ -75,6 +82,7 @@ final class WorkerLink implements ClientChannel {
         private @Nullable Message message;
         private boolean held;
         private long sentMillis;
+        private long busyMillis;
 
         Job(Publish packet) {
             this.packetId = packet.packetId();
@@ -117,6 +125,7 @@ final class WorkerLink implements ClientChannel {
         @Override
         public void acknowledged(Puback ack) {
             feed.closed();
+            orphans.remove(this);
             if (open.remove(this)) {
                 report(outcome(ack));
                 leaveIfDrained();
@@ -261,6 +270,30 @@ final class WorkerLink implements ClientChannel {
         }
     }
 
+    private void watchOrphans() {
+        if (!watchingOrphans && !orphans.isEmpty() && !connection.isClosed()) {
+            watchingOrphans = true;
+            Job oldest = orphans.getFirst();
+            var _ =
+                    connection
+                            .deliveryLoop()
+                            .loop()
+                            .schedule(() -> age(oldest), 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void age(Job orphan) {
+        watchingOrphans = false;
+        orphan.busyMillis += 1_000;
+        if (orphans.contains(orphan) && orphan.busyMillis >= config().ackTimeoutMillis()) {
+            connection.close(
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "no acknowledgement within the ackTimeout of work queue " + config.name());
+        } else {
+            watchOrphans();
+        }
+    }
+
     /** Takes no new jobs, and leaves once the open ones are acknowledged. */
     void drain() {
         draining = true;
@@ -386,6 +419,8 @@ final class WorkerLink implements ClientChannel {
         post(
                 () -> {
                     returnUnsent();
+                    orphans.addAll(open);
+                    watchOrphans();
                     open.clear();
                     reports.clear();
                     broker.sessions().leaderChangeSeen(workerId, attachment);

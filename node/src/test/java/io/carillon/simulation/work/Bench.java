@@ -188,6 +188,12 @@ final class Bench {
         return nodes.leaderOf(declared.all().getFirst().shard());
     }
 
+    void transferLeader() {
+        int next = (leader() + 1) % nodes.size();
+        nodes.transfer(declared.all().getFirst().shard(), next);
+        await(() -> leader() == next);
+    }
+
     void failOver() {
         int node = leader();
         nodes.crash(node);

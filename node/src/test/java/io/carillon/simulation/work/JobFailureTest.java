@@ -211,6 +211,34 @@ class JobFailureTest {
     }
 
     @Test
+    void theAckTimeoutSurvivesLeaderChanges() {
+        bench.timeoutMillis = 5_000;
+        bench.start(true);
+        bench.publish(1);
+        SimWorker hung = bench.worker().taking(SimWorker.FOREVER);
+        hung.receiveMaximum = 1;
+        bench.await(() -> hung.open.size() == 1);
+        for (int i = 0; i < 2; i++) {
+            assertNull(hung.disconnect);
+            bench.transferLeader();
+            bench.run(3_500);
+        }
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, hung.disconnect);
+    }
+
+    @Test
+    void eachJobFromAFormerLeaderGetsTheWholeAckTimeout() {
+        bench.timeoutMillis = 2_000;
+        bench.start(true);
+        bench.publish(3);
+        SimWorker worker = bench.worker().taking(1_900);
+        bench.await(() -> worker.open.size() == 3);
+        bench.transferLeader();
+        bench.awaitFinished(6);
+        assertNull(worker.disconnect);
+    }
+
+    @Test
     void aJobExpiresDuringItsBackoff() {
         bench.start(false);
         bench.offer("q/a", 4, bench.now() + 1_000);
