@@ -98,10 +98,7 @@ public final class ConnectionFactory {
         open.forEachClient(ConnectedStage::review);
     }
 
-    /**
-     * Ends the connections of transient sessions that subscribe to more than QoS 0: messages may
-     * have passed them by. Their clients subscribe anew, and know.
-     */
+    /** Disconnects the clean sessions that may have missed messages or a takeover. */
     public void messagesMissed() {
         open.forEachClient(ConnectedStage::messagesMissed);
     }

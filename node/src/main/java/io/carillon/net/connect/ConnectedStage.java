@@ -69,6 +69,8 @@ public final class ConnectedStage implements Stage {
     private static final Pingresp PINGRESP = new Pingresp();
     private static final String MISSED =
             "this node was partitioned from the cluster: messages may be missing; subscribe again";
+    private static final String UNCONFIRMED =
+            "this node was partitioned from the cluster: it may have missed a takeover; connect again";
 
     private final ClientConnection connection;
     private final Broker broker;
@@ -77,6 +79,7 @@ public final class ConnectedStage implements Stage {
     private final SessionLink session;
     private final ReceiveQuota quota;
     private final @Nullable KeepAlive keepAlive;
+    private final boolean hasWill;
     private @Nullable ProofExpiry proofExpiry;
     private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
@@ -123,6 +126,7 @@ public final class ConnectedStage implements Stage {
         this.broker = broker;
         this.open = open;
         Will will = negotiated.connect().will();
+        this.hasWill = will != null;
         this.usersWill =
                 will == null || client.identity().userName() == null
                         ? null
@@ -546,7 +550,10 @@ public final class ConnectedStage implements Stage {
         }
     }
 
-    /** Messages may not have come to this node. What is owed to a durable session still comes. */
+    /**
+     * The cluster may have gone on without this node. A clean session may have missed messages, or,
+     * if it has no will and thus no row, a takeover by a connection that has since ended.
+     */
     @AnyThread
     public void messagesMissed() {
         if (session instanceof TransientLink here) {
@@ -554,6 +561,8 @@ public final class ConnectedStage implements Stage {
                     () -> {
                         if (here.isOwedMessages()) {
                             connection.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, MISSED);
+                        } else if (!hasWill) {
+                            connection.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, UNCONFIRMED);
                         }
                     });
         }

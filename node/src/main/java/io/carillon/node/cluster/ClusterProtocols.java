@@ -226,8 +226,8 @@ final class ClusterProtocols {
                 lease,
                 host.metadata()::isReady,
                 () -> {
+                    missed.resumed(); // first, so that a replaced connection receives nothing
                     traffic.deliveryGate().open();
-                    missed.resumed();
                 },
                 parts.publishGate()::look,
                 settings.minorityGraceMillis(),

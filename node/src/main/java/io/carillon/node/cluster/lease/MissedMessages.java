@@ -24,7 +24,7 @@ public final class MissedMessages {
      * Nothing was missed.
      *
      * @param isHeld whether this node holds its lease: if so, nobody has gone on without it
-     * @param disconnect ends the connections of transient subscribers
+     * @param disconnect ends the clean sessions that may have missed messages or a takeover
      */
     public MissedMessages(BooleanSupplier isHeld, Runnable disconnect) {
         this.isHeld = isHeld;

@@ -1,0 +1,119 @@
+package io.carillon.simulation.world;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What happens to the clean sessions of a node that resumes after a pause. */
+class PausedNodeTest {
+    private final World world = new World(1);
+    private final SimCluster cluster = new SimCluster(world);
+    private final List<SimNode> nodes = cluster.nodes();
+
+    @BeforeEach
+    void start() {
+        for (int i = 0; i < 3; i++) {
+            cluster.add(Map.of("cluster.enabled", "true", "cluster.shards", "2")).start();
+        }
+        await(() -> nodes.stream().allMatch(SimNode::isReady));
+        world.pass(5_000);
+    }
+
+    @Test
+    void aReplacedConnectionIsClosedAlthoughItsSuccessorHasEnded() {
+        CleanClient former = new CleanClient(0, "c");
+        former.request(Subscribe.of(1, "t", SubscriptionOptions.of(QoS.AT_MOST_ONCE)));
+        CleanClient bystander = new CleanClient(1, "bystander");
+        nodes.getFirst().pause(7_000);
+        world.pass(5_000);
+        new CleanClient(1, "c").socket.close();
+        former.send(publish(QoS.AT_LEAST_ONCE, 2));
+        for (int i = 0; i < 100; i++) {
+            bystander.send(publish(QoS.AT_MOST_ONCE, 0));
+            world.pass(50);
+        }
+
+        assertTrue(former.closed);
+        assertEquals(
+                List.of(Disconnect.class), former.packets.stream().map(Packet::getClass).toList());
+        assertFalse(bystander.closed);
+    }
+
+    @Test
+    void aShortPauseClosesNoConnection() {
+        CleanClient client = new CleanClient(0, "c");
+        nodes.getFirst().pause(3_000);
+        world.pass(8_000);
+        assertFalse(client.closed);
+    }
+
+    private static Publish publish(QoS qos, int packetId) {
+        return new Publish(Message.of(Topic.of("t"), new byte[1]), qos, false, false, packetId);
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertTrue(world.passUntil(30_000, condition));
+    }
+
+    private final class CleanClient implements SimSocket.Listener {
+        final SimSocket socket;
+        final List<Packet> packets = new ArrayList<>();
+        boolean closed;
+        private final ClientCodec codec = new ClientCodec(MqttVersion.V5, world.clock());
+
+        CleanClient(int node, String id) {
+            socket = nodes.get(node).connect(this);
+            Connect connect =
+                    new Connect(
+                            MqttVersion.V5,
+                            id,
+                            true,
+                            0,
+                            null,
+                            null,
+                            null,
+                            ConnectProperties.DEFAULT);
+            assertEquals(ReasonCode.SUCCESS, ((Connack) request(connect)).reason());
+        }
+
+        void send(Packet packet) {
+            socket.send(codec.encode(packet));
+        }
+
+        Packet request(Packet packet) {
+            send(packet);
+            await(() -> !packets.isEmpty());
+            return packets.removeFirst();
+        }
+
+        @Override
+        public void received(byte[] bytes) {
+            codec.decode(bytes, packets::add);
+        }
+
+        @Override
+        public void closed() {
+            closed = true;
+        }
+    }
+}
