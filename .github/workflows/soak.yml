@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [tests, planted, faults, fuzz]
+        stage: [tests, simulate, planted, faults, fuzz]
     runs-on: ubuntu-24.04
     # The tests need Debian's packages, network namespaces, loop devices and cgroups.
     container:
@@ -50,6 +50,7 @@ jobs:
             **/src/test/resources/**/*FuzzTestInputs
             benchmarks/target/soak.*
             benchmarks/target/campaign
+            node/target/simulator
 
   helm:
     timeout-minutes: 120

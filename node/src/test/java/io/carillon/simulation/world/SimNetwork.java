@@ -87,7 +87,7 @@ public final class SimNetwork {
 
     /** Delays all that the node sends, until {@link #heal()}. */
     public void delay(SimNode node, long millis) {
-        latencies.put(node.number(), millis);
+        latencies.compute(node.number(), (_, _) -> millis == 0 ? null : millis);
     }
 
     public boolean isWhole() {

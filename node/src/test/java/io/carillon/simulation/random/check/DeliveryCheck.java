@@ -74,6 +74,14 @@ public final class DeliveryCheck {
             } else if (delivery.at + run.clockErrorMillis + 100
                     < message.sentAt + 1_000L * message.delaySeconds) {
                 findings.report(Check.TIMING, receiver, "got", message, "before it was due");
+            } else if (delivery.prompt
+                    && message.expirySeconds > 0
+                    && message.transmissions == 1
+                    && run.clockErrorMillis == 0
+                    && run.timeline.afterCalm(
+                                    message.routedBy() + 1_000L * message.expirySeconds, 1_500)
+                            < delivery.at) {
+                findings.report(Check.TIMING, receiver, "got", message, "after its expiry");
             }
         }
     }

@@ -311,6 +311,7 @@ public final class Client {
                 Delivery delivery =
                         new Delivery(
                                 message, publish.qos(), publish.retain(), from.number, run.now());
+                delivery.prompt = !publish.dup() && !from.impaired;
                 session.inbox.add(delivery);
                 session.byPacketId.put(packetId, delivery);
             }

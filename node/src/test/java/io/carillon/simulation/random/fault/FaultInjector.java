@@ -93,7 +93,7 @@ public final class FaultInjector {
             case ONE_WAY_PARTITION -> network.oneWay(node);
             case PARTIAL_PARTITION -> network.partial(node);
             case BROKEN_LINK -> network.breakLink(node);
-            case SLOW_NETWORK -> network.slow();
+            case SLOW_NETWORK -> network.slow(node);
             case FALSE_SUSPICION -> network.suspect(node);
             case HUNG_DISK -> disks.hang(node, millis);
             case SLOW_DISK -> disks.slow(node);

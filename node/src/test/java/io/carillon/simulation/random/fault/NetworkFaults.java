@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.fault;
 
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNetwork;
 import io.carillon.simulation.world.SimNode;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +82,15 @@ final class NetworkFaults {
         return outages.note("the link of " + node + " and " + peer + " breaks", 1_000);
     }
 
-    boolean slow() {
+    boolean slow(SimNode node) {
+        if (run.world.chance(50)) {
+            SimNetwork network = run.cluster.network();
+            return outages.begin(
+                    node + " has a high latency",
+                    2 * outages.drawMillis(),
+                    () -> network.delay(node, 100 + run.world.upTo(400)),
+                    () -> network.delay(node, 0));
+        }
         return outages.begin(
                 "the network is slow",
                 outages.drawMillis(),

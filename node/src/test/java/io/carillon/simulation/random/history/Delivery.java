@@ -13,6 +13,9 @@ public final class Delivery {
     /** When the broker could have had the receiver's last acknowledgement. */
     public long finishedAt;
 
+    /** Whether the broker sent it for the first time, over a fast link. */
+    public boolean prompt;
+
     public Delivery(Published message, QoS qos, boolean retained, int connection, long at) {
         this.message = message;
         this.qos = qos;

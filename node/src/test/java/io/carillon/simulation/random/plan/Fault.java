@@ -43,4 +43,19 @@ public enum Fault {
     Fault(int nodesMin) {
         this.nodesMin = nodesMin;
     }
+
+    /** Whether it may affect every client. Runs without such faults have the strictest checks. */
+    boolean disturbs() {
+        return switch (this) {
+            case LEADER_TRANSFER,
+                    FINALIZE,
+                    PERMISSION_CHANGE,
+                    SLOW_CLIENT_LINK,
+                    BROKEN_CLIENT_LINK,
+                    STALLED_CLIENT,
+                    ABANDONED_CONNECT ->
+                    false;
+            default -> true;
+        };
+    }
 }

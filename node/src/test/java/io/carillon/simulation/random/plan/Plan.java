@@ -20,7 +20,8 @@ public record Plan(
     public static Plan of(long seed) {
         Plan plan = new Plan(seed, 0, SECONDS, List.of(), List.of());
         // With few kinds of faults, each occurs often enough to meet itself and the others.
-        int faultPercent = plan.pick("fault kinds", 15, 30, 30, 60);
+        boolean calm = plan.chance("calm", 15);
+        int faultPercent = calm ? 70 : plan.pick("fault kinds", 15, 30, 30, 60);
         return plan.with(
                 Stream.of(Feature.values())
                         .filter(each -> plan.chance(each.name(), each.percent))
@@ -29,6 +30,7 @@ public record Plan(
                         .toList(),
                 Stream.of(Fault.values())
                         .filter(each -> plan.nodes() >= each.nodesMin)
+                        .filter(each -> !each.disturbs() || !calm)
                         .filter(
                                 each ->
                                         plan.chance(

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.DeadLetterQueues;
+import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
 import io.carillon.simulation.random.client.Client;
@@ -20,10 +21,13 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Settings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class Jobs implements Workload {
     private final QueueModel queue;
     private final List<Client> workers = new ArrayList<>();
     private final Inbox finished = new Inbox();
+    private final Map<Integer, Connection> finishedBy = new HashMap<>();
     private final Set<Integer> failed = new HashSet<>();
 
     public Jobs(RunContext run, Clients clients) {
@@ -98,8 +103,34 @@ public final class Jobs implements Workload {
             Delivery delivery = new Delivery(job, job.qos, false, 0, run.now());
             delivery.finishedAt += worker.connection().impaired ? 10_000 : 0;
             finished.add(delivery);
+            checkOnce(job, worker.connection());
         }
         return new Puback(packet.packetId());
+    }
+
+    /** A finished job returns only if its acknowledgement may have been lost. */
+    private void checkOnce(Published job, Connection worker) {
+        Connection former = finishedBy.put(job.number, worker);
+        if (former == null
+                || former.impaired
+                || job.transmissions > 1
+                || job.sentAt < run.fullGuaranteesFrom
+                || run.plan.has(Fault.LEADER_TRANSFER)) {
+            return;
+        }
+        long finishedAt = finished.of(job).reversed().get(1).at;
+        if (!worker.impaired
+                && former.endedAt > finishedAt + 1_000
+                && run.timeline.isCalm(job.sentAt - ConnectionCheck.AFTERMATH_MILLIS, run.now())) {
+            run.findings.report(
+                    Check.P5_DUPLICATE,
+                    "two workers finished",
+                    job,
+                    "at",
+                    finishedAt,
+                    "and",
+                    run.now());
+        }
     }
 
     @Override
