@@ -70,9 +70,9 @@ jobs:
         working-directory: helm/e2e
       - run: |
           docker build -f docker/Dockerfile -t carillon:current .
-          git archive 5675f2ef | docker build -f docker/Dockerfile -t carillon:5675f2ef -
+          git archive 0279c897 | docker build -f docker/Dockerfile -t carillon:0279c897 -
           kind create cluster --wait 5m
-          kind load docker-image carillon:current carillon:5675f2ef
+          kind load docker-image carillon:current carillon:0279c897
           kubectl --context kind-kind patch storageclass standard -p '{"allowVolumeExpansion": true}'
       - run: .ci/soak helm
         env:

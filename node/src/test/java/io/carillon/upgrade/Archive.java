@@ -42,6 +42,9 @@ record Archive(Release release, int nodes) {
                 }
             }
             dataDirs.add(ChangeOfVoters.unpack(release, parent));
+            if (BorrowedQueue.existsFor(release)) {
+                dataDirs.add(BorrowedQueue.unpack(release, parent));
+            }
         }
         return dataDirs;
     }

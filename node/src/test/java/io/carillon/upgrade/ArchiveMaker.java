@@ -26,6 +26,10 @@ final class ArchiveMaker {
             }
             ChangeOfVoters.make(release, folder.resolve("voters"));
             System.out.println("Made: a change of voters");
+            if (BorrowedQueue.existsFor(release)) {
+                BorrowedQueue.make(release, folder.resolve("borrowed"));
+                System.out.println("Made: a borrowed queue");
+            }
         } finally {
             delete(folder);
         }

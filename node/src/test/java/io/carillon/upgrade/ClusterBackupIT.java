@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every kind of stored state survives a backup and a restore into another topology. */
 @WithOwnNodes
@@ -41,20 +41,21 @@ final class ClusterBackupIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {16, 5})
-    void aReleasesBackupRestoresWholeAtItsFeatureLevel(int shards) throws IOException {
-        Archive archive = new Archive(Release.THIRD, 3);
+    @CsvSource({"THIRD, 5", "FOURTH, 16", "FOURTH, 5"})
+    void aReleasesBackupRestoresWholeAtItsFeatureLevel(Release release, int shards)
+            throws IOException {
+        Archive archive = new Archive(release, 3);
         Nodes lost = archive.unpack(folder);
         try (lost) {
             lost.cluster().nodes().forEach(ClusterNode::loseDisk);
         }
         try (Nodes nodes =
-                new Nodes(lost.folder(), new Archive(Release.THIRD, 1), lost.storedAt(), true)) {
+                new Nodes(lost.folder(), new Archive(release, 1), lost.storedAt(), true)) {
             nodes.node(0).configure(List.of("cluster.shards=" + shards));
             nodes.node(0).command("--restore", archive.backup().toString());
             nodes.launch();
             nodes.use(Nodes::awaitReady);
-            assertEquals(2, nodes.node(0).metric("carillon_feature_level"));
+            assertEquals(release.featureLevel(), nodes.node(0).metric("carillon_feature_level"));
             for (Part part : archive.parts()) {
                 nodes.use(part::find);
             }

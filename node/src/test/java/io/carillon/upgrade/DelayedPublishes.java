@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.Release;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,7 +24,7 @@ final class DelayedPublishes implements Part {
     }
 
     @Override
-    public List<String> settings() {
+    public List<String> settings(Path folder) {
         return List.of("delayed.enabled=true", "delayed.maxDelay=" + LONGEST.toDays() + "d");
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
 @Order(WithOwnNodes.HEAVY_ORDER)
-@Tag("programs")
+@Tag("soak")
 final class EmptyNodeIT {
     @TempDir Path folder;
 

@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.Shards;
 import io.carillon.testing.Release;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -30,7 +31,7 @@ final class EvictedFleet implements Part {
     }
 
     @Override
-    public List<String> settings() {
+    public List<String> settings(Path folder) {
         return List.of("mqtt.sessions.offlineInMemory=32");
     }
 
@@ -46,9 +47,14 @@ final class EvictedFleet implements Part {
 
     @Override
     public void storeConnected(Nodes nodes) throws IOException {
-        Publish message = Samples.plain(TOPIC, "second", QoS.AT_LEAST_ONCE);
+        Publish message = Samples.plain(TOPIC, second(nodes), QoS.AT_LEAST_ONCE);
         nodes.connect(Login.ofOneConnection("updater"))
                 .publish(List.of(Samples.of(message.message(), message.qos(), true)));
+    }
+
+    /** From feature level 3 on, a large broadcast pins a block. */
+    private static String second(Nodes nodes) {
+        return "second".repeat(nodes.storedSince(Release.FOURTH) ? 200 : 1);
     }
 
     @Override
@@ -56,7 +62,7 @@ final class EvictedFleet implements Part {
         nodes.publish(TOPIC, "last");
         for (Login login : DEVICES) {
             PacketClient device = nodes.connect(login);
-            device.expectPayloads("first", "second", "last");
+            device.expectPayloads("first", second(nodes), "last");
             device.disconnect();
         }
     }

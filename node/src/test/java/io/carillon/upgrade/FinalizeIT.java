@@ -12,6 +12,7 @@ import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.Ban;
 import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.LiftBanRequest;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.BrokerProcess;
@@ -45,7 +46,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
     void aStandaloneNodeKeepsAllItsData(Release release) throws IOException {
         Archive standalone = new Archive(release, 1);
         try (Nodes nodes = standalone.unpack(folder)) {
@@ -61,10 +62,21 @@ final class FinalizeIT {
 
     @Test
     void theLastReleaseFindsAllThatWasStoredBeforeFinalize() throws IOException {
-        Archive standalone = new Archive(Release.THIRD, 1);
+        storeAndRollBack(Release.latest());
+    }
+
+    @Test
+    @Tag("soak")
+    void anOlderReleaseFindsAllThatWasStoredAtItsLevel() throws IOException {
+        storeAndRollBack(Release.THIRD);
+    }
+
+    private void storeAndRollBack(Release release) throws IOException {
+        Archive standalone = new Archive(release, 1);
         Nodes upgraded = standalone.begin(folder);
         try (upgraded) {
-            upgraded.node(0).configure(List.of("node.initialFeatureLevel=2"));
+            upgraded.node(0)
+                    .configure(List.of("node.initialFeatureLevel=" + release.featureLevel()));
             upgraded.launch();
             upgraded.use(Nodes::awaitReady);
             for (Part part : standalone.parts()) {
@@ -76,7 +88,7 @@ final class FinalizeIT {
             upgraded.kill();
         }
         try (Nodes nodes = new Nodes(upgraded.folder(), standalone, upgraded.storedAt(), true)) {
-            nodes.node(0).exchangeProgram(program(Release.THIRD));
+            nodes.node(0).exchangeProgram(program(release));
             nodes.launch();
             nodes.use(Nodes::awaitReady);
             for (Part part : standalone.parts()) {
@@ -87,6 +99,12 @@ final class FinalizeIT {
 
     @Test
     @Tag("cluster")
+    void aClusterOfTheLastReleaseKeepsItsState() throws IOException {
+        upgradeCluster(Release.latest());
+    }
+
+    @Test
+    @Tag("soak")
     void aClusterAtLevel2KeepsItsState() throws IOException {
         upgradeCluster(Release.THIRD);
     }
@@ -154,14 +172,20 @@ final class FinalizeIT {
         new Bans().find(nodes);
         new Logins().find(nodes);
         SinkBacklogs.findPaused(nodes);
-        if (release == Release.THIRD) {
-            for (Part part :
-                    List.of(
-                            new ManagedSink(),
-                            new WorkQueueJobs(),
-                            new FullSink(),
-                            new DelayedPublishes(),
-                            new EvictedFleet())) {
+        for (Part part :
+                List.of(
+                        new ManagedSink(),
+                        new WorkQueueJobs(),
+                        new RetriedJobs(),
+                        new Revocations(),
+                        new UndoHistory(),
+                        new WithheldMessages(),
+                        new StreamHistory(),
+                        new UnfinishedReplay(),
+                        new FullSink(),
+                        new DelayedPublishes(),
+                        new EvictedFleet())) {
+            if (nodes.storedSince(part.since())) {
                 part.find(nodes);
             }
         }
@@ -171,7 +195,8 @@ final class FinalizeIT {
         late.loseDisk();
         late.launch();
         late.awaitOutput("the cluster is finalized");
-        nodes.node(0).awaitOutput("does not support the cluster's feature level 4");
+        nodes.node(0)
+                .awaitOutput("does not support the cluster's feature level " + FeatureLevel.LATEST);
         late.awaitUnready();
         nodes.node(0).awaitReady();
     }
@@ -188,10 +213,10 @@ final class FinalizeIT {
     }
 
     private static void finalizeUpgrade(Nodes nodes, Release from) {
-        int level = from == Release.SECOND ? 1 : 2;
+        int level = from.featureLevel();
         assertEquals(level, nodes.node(0).metric("carillon_feature_level"));
         assertEquals(
-                4,
+                FeatureLevel.LATEST,
                 nodes.ask(
                                 admin ->
                                         admin.cluster()
@@ -204,9 +229,9 @@ final class FinalizeIT {
                     .awaitOutput(
                             level == 1
                                     ? "bans to the metadata store"
-                                    : "the feature level is now 4");
+                                    : "the feature level is now " + FeatureLevel.LATEST);
             ClusterNode each = nodes.node(node);
-            await().until(() -> each.metric("carillon_feature_level") == 4);
+            await().until(() -> each.metric("carillon_feature_level") == FeatureLevel.LATEST);
         }
     }
 
@@ -216,7 +241,10 @@ final class FinalizeIT {
         node.launch();
         assertNotEquals(0, node.process().awaitExit());
         assertTrue(
-                node.output().contains("finalized at feature level 4 by a newer release"),
+                node.output()
+                        .contains(
+                                "finalized at feature level %d by a newer release"
+                                        .formatted(FeatureLevel.LATEST)),
                 node.output());
     }
 }

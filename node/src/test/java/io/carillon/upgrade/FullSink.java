@@ -12,12 +12,13 @@ import java.util.List;
 
 /**
  * A QoS 2 message that a full sink rejected, and a due delayed message that waits for it. A
- * bystander has both already.
+ * bystander and a member of a shared group have both already.
  */
 final class FullSink implements Part {
     private static final String NAME = "full";
     private static final String TOPIC = "managed/sink/" + NAME;
     private static final Login BYSTANDER = Login.durable("bystander");
+    private static final Login MEMBER = Login.durable("shared-bystander");
     private static final Login PUBLISHER = Login.durable("rejected").by(MqttVersion.V3_1_1);
 
     @Override
@@ -31,6 +32,11 @@ final class FullSink implements Part {
         PacketClient bystander = nodes.connect(BYSTANDER);
         bystander.subscribe(TOPIC);
         bystander.disconnect();
+        if (nodes.storedSince(Release.FOURTH)) {
+            PacketClient member = nodes.connect(MEMBER);
+            member.subscribe("$share/bystanders/" + TOPIC);
+            member.disconnect();
+        }
         nodes.publish(TOPIC, "queued");
         PacketClient publisher = nodes.connect(PUBLISHER);
         publisher.send(rejected(false));
@@ -62,6 +68,11 @@ final class FullSink implements Part {
         PacketClient bystander = nodes.connect(BYSTANDER);
         bystander.expectPayloads("queued", "rejected", "delayed", "last");
         bystander.disconnect();
+        if (nodes.storedSince(Release.FOURTH)) {
+            PacketClient member = nodes.connect(MEMBER);
+            member.expectPayloads("queued", "rejected", "delayed", "last");
+            member.disconnect();
+        }
     }
 
     private static Publish rejected(boolean dup) {

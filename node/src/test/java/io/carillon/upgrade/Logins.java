@@ -49,6 +49,9 @@ final class Logins implements Part {
             bcrypt:$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW
             """;
 
+    /** Of {@link #PASSWORD}, and cheap to check. */
+    static final String HASH = USERS.substring(USERS.indexOf('$'), USERS.indexOf('\n'));
+
     private static final Map<String, String> PASSWORDS =
             Map.of("sha512", PASSWORD, "pbkdf2", PASSWORD, "bcrypt", "U*U", "argon2id", PASSWORD);
 
@@ -84,7 +87,8 @@ final class Logins implements Part {
         }
     }
 
-    static List<String> settings(Path folder) {
+    @Override
+    public List<String> settings(Path folder) {
         return List.of(
                 "auth.jwt.secretFile=" + folder.resolve("secret"),
                 "auth.jwt.algorithms=HS256",

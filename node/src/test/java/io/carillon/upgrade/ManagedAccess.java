@@ -59,6 +59,11 @@ final class ManagedAccess implements Part {
         Files.writeString(manifest, MANIFEST.formatted(TokenFile.sha256(TOKEN)));
         Files.writeString(nodes.folder().resolve("password"), Logins.PASSWORD);
         nodes.command("apply --issue-tokens -f", manifest.toString());
+    }
+
+    /** By now the later parts have added their users. */
+    @Override
+    public void storeConnected(Nodes nodes) throws IOException {
         Files.writeString(exported(nodes), nodes.command(EXPORT));
     }
 

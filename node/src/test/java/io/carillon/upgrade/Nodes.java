@@ -12,6 +12,7 @@ import io.carillon.testing.AdminCalls;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawConnection;
+import io.carillon.testing.Release;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
@@ -19,6 +20,7 @@ import io.carillon.testing.cluster.Loopback;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +39,7 @@ final class Nodes implements AutoCloseable {
     private final Cluster cluster;
     private final SinkEndpoint sinkTarget;
     private final Path folder;
+    private final Release release;
     private final Instant storedAt;
     private final List<PacketClient> clients = new ArrayList<>();
     private final Map<ClusterNode, AdminCalls> admins = new HashMap<>();
@@ -51,20 +54,22 @@ final class Nodes implements AutoCloseable {
      */
     Nodes(Path folder, Archive archive, Instant storedAt, boolean reachable) throws IOException {
         this.folder = folder;
+        this.release = archive.release();
         this.storedAt = storedAt;
         this.sinkTarget = new SinkEndpoint(reachable);
-        List<String> settings = settings(folder, archive.nodes(), reachable);
+        List<String> settings = settings(archive.nodes(), reachable);
         if (archive.parts().stream().anyMatch(SinkBacklogs.class::isInstance)) {
             settings.addAll(SinkBacklogs.settings(sinkTarget));
         }
-        archive.parts().forEach(part -> settings.addAll(part.settings()));
+        for (Part part : archive.parts()) {
+            settings.addAll(part.settings(folder));
+        }
         List<Host> hosts = Loopback.hosts(archive.nodes());
         this.cluster = new Cluster(folder, hosts, settings);
     }
 
-    private static List<String> settings(Path folder, int count, boolean bridged) {
-        List<String> settings = new ArrayList<>(Logins.settings(folder));
-        settings.addAll(BridgeQueue.settings(bridged));
+    private static List<String> settings(int count, boolean bridged) {
+        List<String> settings = new ArrayList<>(BridgeQueue.settings(bridged));
         settings.add(Cluster.DEFAULT_SHARDS);
         // A cold node on busy cores takes seconds to check a password.
         settings.add("mqtt.connectTimeout=25s");
@@ -149,20 +154,32 @@ final class Nodes implements AutoCloseable {
         return cluster.nodes().stream().map(node -> folder.resolve(node.name())).toList();
     }
 
+    /** Whether the data is that of this release or a later one. */
+    boolean storedSince(Release first) {
+        return release.compareTo(first) >= 0;
+    }
+
     Instant storedAt() {
         return storedAt;
     }
 
     /** Connects a client at the next node; it is let in. */
     PacketClient connect(Login login) throws IOException {
-        PacketClient client = tryToConnect(login);
+        return connect("tcp", login);
+    }
+
+    PacketClient connect(String listener, Login login) throws IOException {
+        PacketClient client = tryToConnect(next().address(listener), login);
         assertEquals(ReasonCode.SUCCESS, client.answer(), login::toString);
         return client;
     }
 
     /** Connects a client that may be refused. It retries while a cluster is briefly unavailable. */
     PacketClient tryToConnect(Login login) throws IOException {
-        InetSocketAddress address = mqtt();
+        return tryToConnect(mqtt(), login);
+    }
+
+    private PacketClient tryToConnect(InetSocketAddress address, Login login) throws IOException {
         PacketClient first = open(address, login);
         if (cluster.size() == 1 || isFinal(first.answer())) {
             return first;
@@ -229,6 +246,15 @@ final class Nodes implements AutoCloseable {
                                         .toArray(String[]::new));
         assertTrue(output.endsWith("exit 0"), () -> words + ": " + output);
         return output;
+    }
+
+    /** Applies sections of a manifest, in which HASH stands for {@link Logins#HASH}. */
+    void apply(String owner, String sections) throws IOException {
+        Path manifest =
+                Files.writeString(
+                        folder.resolve(owner + ".yaml"),
+                        "apiVersion: carillon/v1\n" + sections.replace("HASH", Logins.HASH));
+        command("apply --owner " + owner + " -f", manifest.toString());
     }
 
     /** Repeats a command until its output contains the pattern. */

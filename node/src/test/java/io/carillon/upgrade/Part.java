@@ -2,6 +2,7 @@ package io.carillon.upgrade;
 
 import io.carillon.testing.Release;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** One kind of stored state: how it is brought about, and how it is found again. */
@@ -25,6 +26,14 @@ interface Part {
                     new ManagedSink(),
                     new ManagedBridge(),
                     new WorkQueueJobs(),
+                    new RetriedJobs(),
+                    new Revocations(),
+                    new UndoHistory(),
+                    new WithheldMessages(),
+                    new StreamHistory(),
+                    new UnfinishedReplay(),
+                    new ExpiringMessages(),
+                    new GrownWindow(),
                     new FullSink(),
                     new PresenceEvents(),
                     new DelayedPublishes(),
@@ -35,8 +44,8 @@ interface Part {
         return Release.FIRST;
     }
 
-    /** The configuration that it needs. */
-    default List<String> settings() {
+    /** The configuration that it needs, whose files belong in the folder. */
+    default List<String> settings(Path folder) throws IOException {
         return List.of();
     }
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.carillon.testing.Release;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -20,7 +21,7 @@ final class PresenceEvents implements Part {
     }
 
     @Override
-    public List<String> settings() {
+    public List<String> settings(Path folder) {
         return List.of("sys.presence=true");
     }
 

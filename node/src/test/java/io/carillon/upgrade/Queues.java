@@ -62,7 +62,7 @@ final class Queues implements Part {
     }
 
     /** The order is that of a topic at one QoS: sorting keeps it. */
-    private static List<Seen> inOrder(List<Seen> messages) {
+    static List<Seen> inOrder(List<Seen> messages) {
         return messages.stream()
                 .sorted(Comparator.comparing(Seen::topic).thenComparing(Seen::qos))
                 .toList();

@@ -48,8 +48,15 @@ final class StoredDataIT {
         return Stream.of(
                         Stream.of(dynamicTest("start", this::awaitReady)),
                         nodes.entrySet().stream().map(StoredDataIT::parts),
-                        Stream.of(dynamicTest("kinds of rows", this::checkKinds)))
+                        Stream.of(dynamicTest("kinds of rows", this::checkKinds)),
+                        Stream.of(release)
+                                .filter(BorrowedQueue::existsFor)
+                                .map(this::borrowedQueue))
                 .flatMap(Function.identity());
+    }
+
+    private DynamicNode borrowedQueue(Release of) {
+        return dynamicTest("a borrowed queue", () -> BorrowedQueue.find(of, folder));
     }
 
     private void awaitReady() throws IOException {

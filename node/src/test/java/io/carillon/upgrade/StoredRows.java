@@ -13,10 +13,15 @@ import io.carillon.record.BroadcastRow;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
+import io.carillon.record.JobFailures;
+import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
+import io.carillon.record.QueueGap;
+import io.carillon.record.Queued;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -26,6 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -120,6 +126,32 @@ public final class StoredRows implements AutoCloseable {
                 .generation();
     }
 
+    /** The payloads of the messages that are withheld from a client, which may be evicted. */
+    List<String> withheld(String clientId) {
+        Set<Long> sessions = new TreeSet<>();
+        read(
+                row -> {
+                    Object plain = row instanceof EvictedRow evicted ? evicted.session() : row;
+                    if (plain instanceof SessionRow session
+                            && session.clientId().equals(clientId)) {
+                        sessions.add(session.session());
+                    }
+                });
+        List<Queued> entries = new ArrayList<>();
+        forEach(
+                (space, key, value) -> {
+                    // A withheld chunk's position has its top bit set.
+                    if (space.equals("queues")
+                            && sessions.contains(number(key, 0))
+                            && number(key, Long.BYTES) < 0) {
+                        entries.addAll(ChunkRows.decode(0, value, this::block));
+                    }
+                });
+        return entries.stream()
+                .map(entry -> new String(Objects.requireNonNull(entry.message()).payload(), UTF_8))
+                .toList();
+    }
+
     /** Gives what is in the rows, as objects. */
     void read(Consumer<Object> reader) {
         forEach((space, key, value) -> reader.accept(decode(space, key, value)));
@@ -128,7 +160,7 @@ public final class StoredRows implements AutoCloseable {
     private Object decode(String space, byte[] key, byte[] value) {
         return switch (space) {
             case "sessions" -> Rows.decodeSession(number(key, 0), value);
-            case "subscriptions" -> Rows.decodeSubscription(text(key, Long.BYTES), value);
+            case "subscriptions" -> Rows.decodeSubscriptionRow(text(key, Long.BYTES), value);
             case "queues" ->
                     List.of(
                             ChunkRows.decodeHead(value),
@@ -164,6 +196,9 @@ public final class StoredRows implements AutoCloseable {
             case "ec" -> EvictedRow.decode(value);
             case "et" -> EvictedTotals.decode(value);
             case "fd", "fo" -> PendingMessage.decode(value);
+            case "fb" -> LoanRow.decode(value);
+            case "fg" -> QueueGap.decode(value);
+            case "fj" -> JobFailures.decode(value);
             case "fp" -> PresenceRow.decode(value);
             default -> value;
         };

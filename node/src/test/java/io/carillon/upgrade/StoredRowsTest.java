@@ -24,16 +24,17 @@ final class StoredRowsTest {
                     "SessionRow.storedWill",
                     "BootstrapStatus.hasData");
 
-    /** Written from feature level 3 on. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED =
+    /** Stored only in states that no part brings about. */
+    private static final Set<String> NOT_REACHED =
             Set.of(
-                    "QueueState.withheld",
-                    "QueueState.expiry",
-                    "EvictedRow.expiryMillis",
-                    "SessionRow.sentMax",
-                    "BroadcastRow.pinned",
-                    "PendingMessage.picks",
-                    "RefusalRow.picks");
+                    "JobFailures.deadReason", // while the dead-letter queue is full
+                    "PendingMessage.picks", // while the outbox publishes the message
+                    "StreamCursor.gap", // until an overtaken reader's next message
+                    "Unordered.scanMillis", // once messages have expired out of order
+                    "Unordered.scanSeq");
+
+    /** Written from feature level 4 on. The archives of the next release must have them. */
+    private static final Set<String> UNRELEASED = Set.of();
 
     private static final int SHARDS = 16;
 
@@ -49,6 +50,7 @@ final class StoredRowsTest {
             }
         }
         Set<String> expected = new TreeSet<>(NOT_STORED);
+        expected.addAll(NOT_REACHED);
         expected.addAll(UNRELEASED);
         assertEquals(expected, fields.silent(), Archive.ADVICE);
     }
@@ -65,6 +67,22 @@ final class StoredRowsTest {
         }
     }
 
+    /** No client can see the messages that it was never allowed to read. */
+    @Test
+    void bothKindsOfWithheldMessagesAreInAnArchive() throws IOException {
+        for (Archive archive : Archive.of(Release.FOURTH)) {
+            try (Nodes nodes = archive.unpack(folder);
+                    StoredRows rows = new StoredRows(nodes.dataDirs().getFirst())) {
+                assertEquals(
+                        List.of("before the denial", "after the denial"),
+                        rows.withheld("access-lost"));
+                assertEquals(
+                        List.of("before the denial", "after the denial", "other"),
+                        rows.withheld("never-allowed"));
+            }
+        }
+    }
+
     /** Some shards had got their new voters when the node was killed, the others had not. */
     @Test
     void changeOfVotersIsUnderstood() throws IOException {
@@ -76,10 +94,12 @@ final class StoredRowsTest {
                     found.add(describe(rows.generation(ChangeOfVoters.NODE, shard)));
                 }
             }
+            // In that release's archive the change adds only one of the two new nodes.
+            String voters = release == Release.FOURTH ? "node-1, node-3" : "node-1, node-2, node-3";
             assertEquals(
                     Set.of(
                             "generation 65 of [node-3], recovered 65",
-                            "generation 66 of [node-1, node-2, node-3], recovered 65"),
+                            "generation 66 of [" + voters + "], recovered 65"),
                     found);
         }
     }

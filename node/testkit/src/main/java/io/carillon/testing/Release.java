@@ -6,14 +6,22 @@ import java.util.stream.Stream;
 
 /** The released builds, oldest first. */
 public enum Release {
-    FIRST("9ac8a86e"),
-    SECOND("d6ec48ce"),
-    THIRD("5675f2ef");
+    FIRST("9ac8a86e", 1),
+    SECOND("d6ec48ce", 1),
+    THIRD("5675f2ef", 2),
+    FOURTH("0279c897", 3);
 
     private final String commit;
+    private final int featureLevel;
 
-    Release(String commit) {
+    Release(String commit, int featureLevel) {
         this.commit = commit;
+        this.featureLevel = featureLevel;
+    }
+
+    /** The highest level that it supports. */
+    public int featureLevel() {
+        return featureLevel;
     }
 
     public String commit() {
