@@ -238,4 +238,17 @@ class ExactlyOncePublisherTest {
         assertEquals(List.of("pubrec #1"), publisher.take());
         assertEquals(List.of("clean x"), node.deliveryLoop.got);
     }
+
+
+    @Test
+    void aRetransmissionDoesNotReachAQos0SubscriptionAgain() {
+        TestClient subscriber = TestClient.durable(node, "s").subscribe("a", QoS.AT_MOST_ONCE);
+        publisher.send(publish(1, "x", false));
+        assertEquals(List.of("a=x"), subscriber.takeMessages());
+        node = node.crash();
+        subscriber = TestClient.durable(node, "s");
+        publisher = TestClient.durable(node, "p");
+        publisher.send(publish(1, "x", true), publish(2, "y", false));
+        assertEquals(List.of("a=y"), subscriber.takeMessages());
+    }
 }

@@ -146,6 +146,9 @@ final class Placement {
         private boolean dropped;
         private boolean slowed;
 
+        /** A QoS 2 message went to a QoS 0 subscription, which must not get its retry too. */
+        private boolean downgraded;
+
         /**
          * Null unless it is a broadcast to loaded sessions; else those that are receiving retained
          * messages.
@@ -158,11 +161,11 @@ final class Placement {
             this.receipt = receipt;
         }
 
-        /** True if it was queued, or its rejection is stored. */
+        /** True if it was queued, or its number must be stored nevertheless. */
         boolean needsRecord() {
             return broadcast
                     || !placed.isEmpty()
-                    || (!outcome.isSuccess() && publication.sequence() != null);
+                    || ((downgraded || !outcome.isSuccess()) && publication.sequence() != null);
         }
 
         boolean hasDropped() {
@@ -214,6 +217,7 @@ final class Placement {
         }
 
         void add(Target target, DurableSubscriber subscriber) {
+            downgraded |= publication.qos() == QoS.EXACTLY_ONCE && !target.qos().acknowledged() && subscriber.online();
             if (subscriber.isProtected()) {
                 addToProtected(target, subscriber);
             } else if (canReject(subscriber)) {
