@@ -588,7 +588,7 @@ class LeadershipChangeTest {
                         false,
                         "publisher",
                         attachment,
-                        null);
+                        new PublishSequence(-5, number, false));
         ShardMessage.Order order = new ShardMessage.Order(-5, number, number);
         shards.give(
                 0,
