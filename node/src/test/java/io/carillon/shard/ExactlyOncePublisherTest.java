@@ -239,7 +239,6 @@ class ExactlyOncePublisherTest {
         assertEquals(List.of("clean x"), node.deliveryLoop.got);
     }
 
-
     @Test
     void aRetransmissionDoesNotReachAQos0SubscriptionAgain() {
         TestClient subscriber = TestClient.durable(node, "s").subscribe("a", QoS.AT_MOST_ONCE);

@@ -217,7 +217,10 @@ final class Placement {
         }
 
         void add(Target target, DurableSubscriber subscriber) {
-            downgraded |= publication.qos() == QoS.EXACTLY_ONCE && !target.qos().acknowledged() && subscriber.online();
+            downgraded |=
+                    publication.qos() == QoS.EXACTLY_ONCE
+                            && !target.qos().acknowledged()
+                            && subscriber.online();
             if (subscriber.isProtected()) {
                 addToProtected(target, subscriber);
             } else if (canReject(subscriber)) {

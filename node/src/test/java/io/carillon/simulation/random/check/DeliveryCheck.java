@@ -95,7 +95,8 @@ public final class DeliveryCheck {
             if (index <= 0
                     || message.sentAt < run.fullGuaranteesFrom
                             && (message.transmissions > 1 || !message.isImmediate())
-                    || (!survivesFaults || mayRepeatAfterFault(delivery)) && !run.timeline.isCalm(message.sentAt, delivery.at)) {
+                    || (!survivesFaults || mayRepeatAfterFault(delivery))
+                            && !run.timeline.isCalm(message.sentAt, delivery.at)) {
                 continue;
             }
             Delivery before = copies.get(index - 1);
@@ -118,13 +119,16 @@ public final class DeliveryCheck {
     }
 
     /**
-     * A QoS 0 subscription gets a message before it is durable, and P5 does not cover it. Below feature level
-     * 3, a rejected QoS 2 message gets a new number, also when its node repeats it to a new leader.
+     * A QoS 0 subscription gets a message before it is durable, and P5 does not cover it. Below
+     * feature level 3, a rejected QoS 2 message gets a new number, also when its node repeats it to
+     * a new leader.
      */
     private boolean mayRepeatAfterFault(Delivery delivery) {
         Published message = delivery.message;
         return delivery.qos == QoS.AT_MOST_ONCE && message.qos != QoS.AT_MOST_ONCE
-                || message.qos == QoS.EXACTLY_ONCE && message.sentAt < run.fullGuaranteesFrom && !run.limitedFilters.isEmpty();
+                || message.qos == QoS.EXACTLY_ONCE
+                        && message.sentAt < run.fullGuaranteesFrom
+                        && !run.limitedFilters.isEmpty();
     }
 
     /** Judges first arrivals, except those of messages that the broker never accepted. */
