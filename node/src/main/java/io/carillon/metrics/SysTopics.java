@@ -37,6 +37,7 @@ public final class SysTopics {
     private static final List<Integer> SPANS_MINUTES = List.of(1, 5, 15);
 
     private final BrokerMetrics metrics;
+    private final LongSupplier usedHeapBytes;
     private final String version;
     private final long startedMillis;
     private final List<Load> loads = new ArrayList<>();
@@ -63,8 +64,10 @@ public final class SysTopics {
      *
      * @param nowMillis any clock that does not jump; the same one at each tick
      */
-    public SysTopics(BrokerMetrics metrics, String version, long nowMillis) {
+    public SysTopics(
+            BrokerMetrics metrics, LongSupplier usedHeapBytes, String version, long nowMillis) {
         this.metrics = metrics;
+        this.usedHeapBytes = usedHeapBytes;
         this.version = version;
         this.startedMillis = nowMillis;
         this.lastTickMillis = nowMillis;
@@ -122,8 +125,7 @@ public final class SysTopics {
     }
 
     private void heap(Map<String, String> topics) {
-        Runtime runtime = Runtime.getRuntime();
-        long used = runtime.totalMemory() - runtime.freeMemory();
+        long used = usedHeapBytes.getAsLong();
         heapMax = Math.max(heapMax, used);
         put(topics, "heap/current", used);
         put(topics, "heap/maximum", heapMax);

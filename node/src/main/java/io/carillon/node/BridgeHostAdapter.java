@@ -12,8 +12,6 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.net.ConnectionFactory;
-import io.carillon.net.connection.ListenerInfo;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
@@ -25,26 +23,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The broker, as its bridges use it. */
 @AnyThread
 record BridgeHostAdapter(
-        ConnectionFactory connections, Shards shards, TopicTrie trie, MessageRouter router)
+        Supplier<ChannelHandler> connections, Shards shards, TopicTrie trie, MessageRouter router)
         implements BridgeHost {
-    /** No listener of the configuration can have that name. */
-    private static final ListenerInfo WITHIN =
-            new ListenerInfo(
-                    "$bridge",
-                    ListenerInfo.Transport.IN_PROCESS,
-                    ListenerInfo.ClientCertificates.NONE);
 
-    static Bridges bridges(CarillonConfig config, ConnectionFactory connections, Core core) {
+    static Bridges bridges(CarillonConfig config, ClientService clients, Core core) {
         BridgeHost host =
                 new BridgeHostAdapter(
-                        connections.ofOwn(
-                                Limits.bridges(config),
-                                Limits.bridgedPackets(config),
+                        clients.bridgeConnections(
                                 Bridges.access(
                                         core.connectors().bridges(), QueueKind.BRIDGE::clientId)),
                         core.shards(),
@@ -70,7 +61,7 @@ record BridgeHostAdapter(
 
     @Override
     public ChannelHandler newConnection() {
-        return connections.newConnection(WITHIN);
+        return connections.get();
     }
 
     @Override

@@ -149,7 +149,7 @@ public final class Broker implements AutoCloseable {
         ConnectionFactory connections = clients.connections();
 
         // What the node tells about itself.
-        Bridges bridges = BridgeHostAdapter.bridges(config, connections, core);
+        Bridges bridges = BridgeHostAdapter.bridges(config, clients, core);
         Sinks sinks = SinkHostAdapter.sinks(config, core);
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();

@@ -344,7 +344,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                 || stored.policy().isRevoked(user);
     }
 
-    StoredAccess stored() {
+    public StoredAccess stored() {
         return stored;
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import io.carillon.auth.Access;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
 import io.carillon.config.CarillonConfig;
@@ -29,13 +30,22 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
+import io.netty.channel.ChannelHandler;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Serves clients on a {@link Core}: their connections, and the order in which a node stops. */
 public final class ClientService {
+    /** No listener of the configuration can have that name. */
+    private static final ListenerInfo BRIDGES =
+            new ListenerInfo(
+                    "$bridge",
+                    ListenerInfo.Transport.IN_PROCESS,
+                    ListenerInfo.ClientCertificates.NONE);
+
     private final Core core;
     private final CarillonConfig config;
     private final Environment environment;
@@ -90,6 +100,13 @@ public final class ClientService {
         return connections.newConnection(Objects.requireNonNull(listeners.get(listener)));
     }
 
+    /** Creates the local ends of bridges, which have limits and permissions of their own. */
+    public Supplier<ChannelHandler> bridgeConnections(Access access) {
+        ConnectionFactory own =
+                connections.ofOwn(Limits.bridges(config), Limits.bridgedPackets(config), access);
+        return () -> own.newConnection(BRIDGES);
+    }
+
     /** The metrics of the core and its clients. */
     public BrokerMetrics.Builder counters(ListenCounts listening) {
         BrokerMetrics.Builder counted =
@@ -116,7 +133,14 @@ public final class ClientService {
         IoLoops ioLoops = core.ioLoops();
         if (config.get(SysKeys.INTERVAL) > 0) {
             long intervalMillis = config.get(SysKeys.INTERVAL);
-            parts.add("$SYS", sys.start(metrics, core.router(), ioLoops.group(), intervalMillis));
+            parts.add(
+                    "$SYS",
+                    sys.start(
+                            metrics,
+                            environment::usedHeapBytes,
+                            core.router(),
+                            ioLoops.group(),
+                            intervalMillis));
         }
         long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
         long delayMillis = config.get(NodeKeys.SHUTDOWN_DELAY);

@@ -188,7 +188,8 @@ public record Core(
                                                 config,
                                                 metadata.features(),
                                                 deployment.reattachMillis(),
-                                                connectorLimits.queues())
+                                                connectorLimits.queues(),
+                                                environment.heapBytes())
                                         .with(
                                                 Features.shards(config, connectors, time)
                                                         .withStreams(

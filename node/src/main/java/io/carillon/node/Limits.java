@@ -25,6 +25,7 @@ import io.carillon.node.guard.FileLimit;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.storage.rocks.RocksSettings;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class Limits {
     /** Messages in shards' memory take that part of the heap, for each purpose. */
     private static final int SHARDS_PART = 8;
 
+    private static final int STREAM_PAGES_PART = 16;
     private static final int PACKET_IDS = 65_535;
     private static final int BRIDGE_FILTERS_MAX = 10_000;
 
@@ -152,7 +154,8 @@ final class Limits {
             CarillonConfig config,
             FeatureLevel features,
             long reattachMillis,
-            InternalQueues internalQueues) {
+            InternalQueues internalQueues,
+            long heapBytes) {
         long nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
         int offlineMax =
                 config.get(MqttKeys.SESSIONS_OFFLINE_IN_MEMORY) / config.get(ClusterKeys.SHARDS);
@@ -178,7 +181,9 @@ final class Limits {
                         (int) nodes,
                         Math.max(
                                 config.get(MqttKeys.SESSIONS_MAX_BYTES),
-                                config.memory().heapBytes() / 2)));
+                                config.memory().heapBytes() / 2)),
+                ShardFeatures.NONE,
+                heapBytes / STREAM_PAGES_PART);
     }
 
     static RocksSettings store(CarillonConfig config) {

@@ -64,6 +64,11 @@ record SystemEnvironment(CarillonConfig config, Supplier<Store> stores) implemen
     }
 
     @Override
+    public long usedHeapBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    @Override
     public LoopMemory loopMemory(int loops) {
         return LoopMemory.share(heapBytes(), PlatformDependent.maxDirectMemory(), loops);
     }

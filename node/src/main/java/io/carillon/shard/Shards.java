@@ -65,6 +65,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     private final List<Integer> all;
 
     private final ShardMetrics metrics;
+    private final TimeOfDay clock;
     private final ShardSettings settings;
     private final RetainedLocator locator;
     private final StreamClient streams;
@@ -75,8 +76,10 @@ public final class Shards implements SessionOwner, RetainedSource {
             ReplicatedLog<ShardRecord> log,
             int count,
             List<? extends Loop> loops,
+            TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
+        this.clock = clock;
         this.settings = settings;
         this.log = log;
         this.shards = new Shard[count];
@@ -91,7 +94,12 @@ public final class Shards implements SessionOwner, RetainedSource {
                         loops.getLast(),
                         settings.features().streams(),
                         this::serve,
-                        count * Math.min(settings.memoryBytesMax(), StreamClient.PAGES_BYTES_MAX));
+                        Math.min(
+                                settings.pageBytesMax(),
+                                count
+                                        * Math.min(
+                                                settings.memoryBytesMax(),
+                                                StreamClient.PAGES_BYTES_MAX)));
         this.locator =
                 new RetainedLocator(
                         count,
@@ -128,7 +136,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, loops, settings, metrics);
+        Shards shards = new Shards(log, count, loops, clock, settings, metrics);
         settings.features().streams().bind(shards.streams);
         SessionQuota sessionQuota =
                 new SessionQuota(settings.sessions(), metrics.sessionBytes, trie::routeBytes);
@@ -452,5 +460,9 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     public static int number(String key, int count) {
         return ShardHash.shardOf(key, count);
+    }
+
+    public TimeOfDay clock() {
+        return clock;
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 final class SysTopicsTest {
     private final Map<Metric, Long> values = new EnumMap<>(Metric.class);
     private final BrokerMetrics metrics = metrics();
-    private final SysTopics sys = new SysTopics(metrics, "1.2.3", 1_000);
+    private final SysTopics sys = new SysTopics(metrics, () -> 1 << 20, "1.2.3", 1_000);
 
     @Test
     void aClusterNodeNamesItself() throws Exception {
@@ -48,7 +48,7 @@ final class SysTopicsTest {
         try (var timer = Executors.newSingleThreadScheduledExecutor();
                 var _ =
                         new SysPublisher(Provenance.OFF, node, () -> 0)
-                                .start(metrics, router, timer, 60_000)) {
+                                .start(metrics, () -> 1 << 20, router, timer, 60_000)) {
             return first.get(60, TimeUnit.SECONDS).message().properties();
         }
     }

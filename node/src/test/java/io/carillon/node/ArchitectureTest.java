@@ -13,13 +13,11 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -292,26 +290,7 @@ final class ArchitectureTest {
                                     .or(threadsAndSockets()))
                     .allowEmptyShould(true);
 
-    /** Time that replicas must agree on is decided once, by the leader, and comes as a value. */
-    @ArchTest
-    static final ArchRule TIME_COMES_FROM_OUTSIDE =
-            noClasses()
-                    .that()
-                    .resideInAnyPackage(
-                            "io.carillon.mqtt.packet..",
-                            "io.carillon.session..",
-                            "io.carillon.shard..",
-                            "io.carillon.topic..")
-                    .should()
-                    .callMethod(System.class, "currentTimeMillis")
-                    .orShould()
-                    .callMethodWhere(
-                            describe(
-                                    "Instant.now()",
-                                    (JavaMethodCall call) ->
-                                            call.getTargetOwner().isEquivalentTo(Instant.class)
-                                                    && call.getName().equals("now")))
-                    .allowEmptyShould(true);
+    @ArchTest static final ArchRule SIMULATED_CODE_IS_DETERMINISTIC = DeterminismRule.create();
 
     /** Otherwise a message could vanish without being counted. */
     @ArchTest

@@ -201,7 +201,8 @@ class DelayedPublishTest {
                                 InternalQueues.of(Map.of()),
                                 500,
                                 SessionLimits.NONE,
-                                FEATURES));
+                                FEATURES,
+                                Long.MAX_VALUE));
         TestClient.durable(node, "reader").subscribe("t", QoS.EXACTLY_ONCE).vanish();
         publish(node, "ann", 1, "x".repeat(1_000));
         node.shards.diskSpace().allowGrowth(false);

@@ -143,7 +143,8 @@ class RejectionTest {
                                         Map.of(sink.clientId(), new QueueLimits(1, 100, false, 1))),
                                 1 << 20,
                                 SessionLimits.NONE,
-                                features));
+                                features,
+                                Long.MAX_VALUE));
         enrol(node, sink, "a");
         TestClient.connect(node, "plain", DURABLE.expiry(86_400))
                 .subscribe("a", QoS.EXACTLY_ONCE)

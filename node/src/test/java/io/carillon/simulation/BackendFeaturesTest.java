@@ -5,16 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
-import io.carillon.shard.Shards;
-import io.carillon.shard.api.DeclaredQueues;
-import io.carillon.shard.api.DelaySettings;
-import io.carillon.shard.api.ShardFeatures;
-import io.carillon.shard.api.SharedSettings;
-import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,27 +23,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The opt-in features under all kinds of faults, while clients come and go. */
 class BackendFeaturesTest {
-    private static final WorkQueueConfig QUEUE =
-            new WorkQueueConfig(
-                    "q",
+    private static final Map<String, String> FEATURES =
+            Map.of(
+                    "delayed.enabled",
+                    "true",
+                    "sys.presence",
+                    "true",
+                    "workQueues.q.filter",
                     "later",
-                    WorkQueueConfig.Strategy.ROUND_ROBIN,
-                    4,
-                    600_000,
-                    1_000,
-                    100_000,
-                    1 << 24,
-                    new WorkQueueConfig.Retry(0, 1_000),
-                    WorkQueueConfig.WhenFull.REJECT,
-                    null);
-    private static final ShardFeatures FEATURES =
-            new ShardFeatures(
-                    new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24),
-                    () -> true,
-                    false,
-                    SharedSettings.OFF,
-                    DeclaredQueues.of(
-                            WorkQueueSpec.of(QUEUE, id -> Shards.number(id, NodeSettings.SHARDS))));
+                    "workQueues.q.maxInflight",
+                    "4",
+                    "workQueues.q.ackTimeout",
+                    "10m",
+                    "workQueues.q.maxDeliveries",
+                    "1000");
 
     private final List<SimClient> steady = new ArrayList<>();
     private final List<SimClient> devices = new ArrayList<>();
@@ -63,7 +50,7 @@ class BackendFeaturesTest {
     private final Map<String, Long> presence = new HashMap<>();
 
     private Simulation simulation;
-    private World world;
+    private CheckedWorld world;
     private SimClient publisher;
 
     static LongStream seeds() {
@@ -74,7 +61,7 @@ class BackendFeaturesTest {
     @MethodSource("seeds")
     void keepTheirPromises(long seed) {
         start(seed);
-        Chaos faults = simulation.faults();
+        RandomFaults faults = simulation.faults();
         faults.start();
         for (int step = 0; step < 200; step++) {
             act();
@@ -86,14 +73,14 @@ class BackendFeaturesTest {
 
         assertEquals(List.of(), outstanding());
         assertEquals(Set.copyOf(delayed).size(), delayed.size(), "a delayed message came twice");
-        assertEquals(List.of(), world.bad);
+        assertEquals(List.of(), world.violations);
         simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
     }
 
     private void start(long seed) {
         simulation = new Simulation(seed, Simulation.NODES);
         world = simulation.world();
-        world.features = FEATURES;
+        FEATURES.forEach(simulation::set);
         simulation.found();
         steady.add(
                 subscriber(
@@ -130,7 +117,7 @@ class BackendFeaturesTest {
         SimClient client =
                 new SimClient(
                         world,
-                        simulation.ledger(),
+                        simulation.history(),
                         new Profile(
                                 id, MqttVersion.V5, expirySeconds, Profile.NO_WILL, wishes, false));
         client.application =
@@ -150,14 +137,16 @@ class BackendFeaturesTest {
         reconnect();
         if (publisher.mayPublish()) {
             publisher.publish(
-                    "$delayed/" + world.upTo(4) + "/later", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
+                    "$delayed/" + world.upTo(4) + "/later",
+                    QoS.EXACTLY_ONCE,
+                    PublishHistory.Kind.PASS);
         }
         workers.stream()
                 .filter(worker -> worker.isIn() && world.chance(3))
-                .forEach(worker -> worker.leave(Presence.Leaving.VANISH));
+                .forEach(worker -> worker.leave(ConnectionLifecycle.Leaving.VANISH));
         SimClient device = devices.get(world.upTo(devices.size()));
         if (device.isIn() && world.chance(20)) {
-            device.leave(Presence.Leaving.VANISH);
+            device.leave(ConnectionLifecycle.Leaving.VANISH);
         } else if (!device.isConnecting() && world.chance(30)) {
             connect(device);
         }
@@ -182,7 +171,7 @@ class BackendFeaturesTest {
 
     private List<String> outstanding() {
         List<String> missing = new ArrayList<>();
-        for (Ledger.Sent sent : simulation.ledger().sent) {
+        for (PublishHistory.Sent sent : simulation.history().sent) {
             if (sent.isAccepted()
                     && !(delayed.contains(sent.number) && processed.contains(sent.number))) {
                 missing.add(sent.toString());

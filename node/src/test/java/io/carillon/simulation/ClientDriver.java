@@ -2,7 +2,8 @@ package io.carillon.simulation;
 
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.simulation.Presence.Leaving;
+import io.carillon.simulation.ConnectionLifecycle.Leaving;
+import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +18,8 @@ final class ClientDriver {
     /** Longer than any session or will waits, and everybody has noticed. */
     private static final int LONG_AWAY_MILLIS = 12_000;
 
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final List<SimNode> nodes;
     private final ClientProfiles cast;
     private final List<SimClient> clients = new ArrayList<>();
@@ -31,9 +32,9 @@ final class ClientDriver {
     private boolean publishing;
     private boolean churning;
 
-    ClientDriver(World world, Ledger ledger, List<SimNode> nodes) {
+    ClientDriver(CheckedWorld world, PublishHistory history, List<SimNode> nodes) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.nodes = nodes;
         this.cast = new ClientProfiles(world);
         cast.subscribers().forEach(profile -> clients.add(client(profile)));
@@ -47,7 +48,7 @@ final class ClientDriver {
     }
 
     private SimClient client(Profile profile) {
-        return new SimClient(world, ledger, profile);
+        return new SimClient(world, history, profile);
     }
 
     List<SimClient> clients() {
@@ -187,10 +188,12 @@ final class ClientDriver {
                 client.publish(
                         "r/" + own,
                         qos == QoS.AT_MOST_ONCE ? QoS.AT_LEAST_ONCE : qos,
-                        world.chance(10) ? Ledger.Kind.CLEAR : Ledger.Kind.BE_RETAINED);
+                        world.chance(10)
+                                ? PublishHistory.Kind.CLEAR
+                                : PublishHistory.Kind.BE_RETAINED);
             } else {
                 String root = world.chance(15) ? "u/" : "t/";
-                client.publish(root + world.upTo(3), qos, Ledger.Kind.PASS);
+                client.publish(root + world.upTo(3), qos, PublishHistory.Kind.PASS);
             }
         }
         world.in(world.chance(20) ? 1 : world.upTo(120), () -> publish(client));

@@ -14,9 +14,9 @@ final class ClientProfiles {
     private static final int OLD_PERCENT = 40;
     private static final int WILL_DELAY_SECONDS_MAX = 4;
 
-    private final World world;
+    private final CheckedWorld world;
 
-    ClientProfiles(World world) {
+    ClientProfiles(CheckedWorld world) {
         this.world = world;
     }
 

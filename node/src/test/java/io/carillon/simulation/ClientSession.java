@@ -23,14 +23,14 @@ final class ClientSession {
     private static final int WINDOW = 15;
     private static final int PACKET_ID_MAX = 60_000;
 
-    private final World world;
+    private final CheckedWorld world;
     private final Map<Integer, Outgoing> sending = new LinkedHashMap<>();
     private final Set<Integer> receiving = new HashSet<>();
     private int lastPacketId;
 
-    private record Outgoing(Ledger.Sent message, Publish packet, boolean released) {}
+    private record Outgoing(PublishHistory.Sent message, Publish packet, boolean released) {}
 
-    ClientSession(World world) {
+    ClientSession(CheckedWorld world) {
         this.world = world;
     }
 
@@ -53,8 +53,9 @@ final class ClientSession {
     }
 
     /** The PUBLISH of a message, kept until it is answered. */
-    Publish publish(Ledger.Sent message) {
-        String text = message.kind == Ledger.Kind.CLEAR ? "" : String.valueOf(message.number);
+    Publish publish(PublishHistory.Sent message) {
+        String text =
+                message.kind == PublishHistory.Kind.CLEAR ? "" : String.valueOf(message.number);
         byte[] payload = text.getBytes(StandardCharsets.UTF_8);
         int packetId = message.qos == QoS.AT_MOST_ONCE ? 0 : nextPacketId();
         Publish packet =
@@ -83,7 +84,7 @@ final class ClientSession {
                 .<Packet>map(
                         each -> {
                             Outgoing outgoing = each.getValue();
-                            Log.say(world, connection + " sends again " + outgoing.message());
+                            world.log(connection + " sends again " + outgoing.message());
                             return outgoing.released()
                                     ? new Pubrel(each.getKey(), ReasonCode.SUCCESS)
                                     : outgoing.packet().withDup(true);
@@ -119,13 +120,13 @@ final class ClientSession {
             if (outgoing != null) {
                 outgoing.message().refusedMillis = world.now();
             }
-            Log.say(world, connection + " is told " + reason + " for " + outgoing);
+            world.log(connection + " is told " + reason + " for " + outgoing);
         }
     }
 
     private void accepted(Outgoing outgoing, Object connection) {
         outgoing.message().acceptedMillis = world.now();
-        Log.say(world, connection + " is acknowledged " + outgoing.message());
+        world.log(connection + " is acknowledged " + outgoing.message());
     }
 
     private @Nullable Packet pubrec(Pubrec pubrec, Object connection) {

@@ -11,8 +11,8 @@ import java.util.Map;
  * Records what a client got, and whether that came in order, once, and because it had asked for it.
  */
 final class DeliveryRecord {
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final Profile profile;
     private final Subscriptions subscriptions;
 
@@ -27,9 +27,13 @@ final class DeliveryRecord {
 
     private final Map<String, Integer> newest = new HashMap<>();
 
-    DeliveryRecord(World world, Ledger ledger, Profile profile, Subscriptions subscriptions) {
+    DeliveryRecord(
+            CheckedWorld world,
+            PublishHistory history,
+            Profile profile,
+            Subscriptions subscriptions) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.profile = profile;
         this.subscriptions = subscriptions;
     }
@@ -45,21 +49,21 @@ final class DeliveryRecord {
         String topic = publish.message().topic().name();
         if (topic.startsWith("w/")) {
             if (profile.watchesWills()) {
-                ledger.will(text).came(world.now());
-                Log.say(world, profile.id() + " gets the will of " + text);
+                history.will(text).came(world.now());
+                world.log(profile.id() + " gets the will of " + text);
             }
             return;
         }
         for (int identifier : publish.subscriptionIdentifiers()) {
             if (!subscriptions.isIdentifier(identifier, topic)) {
-                world.bad(profile.id() + " gets " + topic + " under number " + identifier);
+                world.violation(profile.id() + " gets " + topic + " under number " + identifier);
             }
         }
         if (text.isEmpty()) {
             gotRetained.remove(topic); // a CLEAR
             return;
         }
-        Ledger.Sent message = ledger.sent.get(Integer.parseInt(text));
+        PublishHistory.Sent message = history.sent.get(Integer.parseInt(text));
         if (publish.retain()) {
             retained(message);
         } else {
@@ -67,18 +71,18 @@ final class DeliveryRecord {
         }
     }
 
-    private void retained(Ledger.Sent message) {
+    private void retained(PublishHistory.Sent message) {
         gotRetained.put(message.topic, message.number);
         replayed++;
         if (!message.isRetained() || !subscriptions.wantRetained(message.topic)) {
-            world.bad("P6: " + profile.id() + " got as retained " + message);
+            world.violation("P6: " + profile.id() + " got as retained " + message);
         }
-        if (Log.isOn()) {
-            Log.say(world, profile.id() + " gets what is retained, " + message);
+        if (CheckedWorld.TRACE) {
+            world.log(profile.id() + " gets what is retained, " + message);
         }
     }
 
-    private void passed(Ledger.Sent message, QoS qos) {
+    private void passed(PublishHistory.Sent message, QoS qos) {
         if (message.isRetained()) {
             gotRetained.merge(message.topic, message.number, Math::max);
         }
@@ -86,17 +90,17 @@ final class DeliveryRecord {
             shared(message);
         }
         int times = got.merge(message.number, 1, Integer::sum);
-        if (Log.isOn()) {
-            Log.say(world, profile.id() + " gets " + message + " as " + qos);
+        if (CheckedWorld.TRACE) {
+            world.log(profile.id() + " gets " + message + " as " + qos);
         }
         if (times > 1) {
             if (qos == QoS.EXACTLY_ONCE && isJudged() && !mayGetAgain()) {
-                world.bad("P5: " + profile.id() + " got twice: " + message);
+                world.violation("P5: " + profile.id() + " got twice: " + message);
             }
             return;
         }
         if (!subscriptions.allow(message)) {
-            world.bad("P3: " + profile.id() + " did not ask for " + message);
+            world.violation("P3: " + profile.id() + " did not ask for " + message);
         }
         // A copy of what was sent before the client subscribed may come after newer ones.
         if (isJudged() && !profile.isShared() && subscriptions.owe(message)) {
@@ -105,16 +109,16 @@ final class DeliveryRecord {
     }
 
     /** Of a shared subscription nobody gets what another was given [MQTT-4.8.2-5]. */
-    private void shared(Ledger.Sent message) {
+    private void shared(PublishHistory.Sent message) {
         String filter = profile.wishes().getFirst().filter();
         String before = message.member(filter, profile.id());
         if (before != null && !before.equals(profile.id())) {
-            world.bad(
+            world.violation(
                     "P5: " + before + " and " + profile.id() + " of " + filter + " got " + message);
         }
     }
 
-    private void inOrder(Ledger.Sent message) {
+    private void inOrder(PublishHistory.Sent message) {
         String key =
                 String.join(
                         "/",
@@ -124,7 +128,7 @@ final class DeliveryRecord {
                         message.qos.name());
         Integer before = newest.put(key, message.number);
         if (before != null && before > message.number) {
-            world.bad("P4: " + profile.id() + " got after " + before + ": " + message);
+            world.violation("P4: " + profile.id() + " got after " + before + ": " + message);
         }
     }
 

@@ -17,15 +17,15 @@ final class FeedCheck {
     /** Longer than the pause between two reads of an unavailable shard. */
     private static final long RECOVERY_MILLIS = 5_000;
 
-    private final World world;
+    private final CheckedWorld world;
     private final SimClient client;
     private final RetainedState retained;
     private int begun;
 
-    FeedCheck(World world, Ledger ledger, SimClient client) {
+    FeedCheck(CheckedWorld world, PublishHistory history, SimClient client) {
         this.world = world;
         this.client = client;
-        this.retained = new RetainedState(ledger);
+        this.retained = new RetainedState(history);
     }
 
     /** From SUBSCRIBE on, a live message may take the place of a retained one. */
@@ -65,12 +65,12 @@ final class FeedCheck {
     private void check(Profile.Wish wish, long beforeMillis) {
         Map<String, Integer> got = client.book.gotRetained;
         for (String topic : retained.topics()) {
-            Ledger.Sent missing =
+            PublishHistory.Sent missing =
                     wish.matches(topic)
                             ? retained.passedOver(topic, got.get(topic), beforeMillis)
                             : null;
             if (missing != null) {
-                world.bad(
+                world.violation(
                         "P6: "
                                 + client
                                 + " asked for what is retained, and got "

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.world.SimNode;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,7 @@ class HealingTest {
 
     @AfterEach
     void noPromiseIsBroken() {
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
         simulation.nodes().forEach(node -> assertEquals(0, node.failures(), node.toString()));
     }
 
@@ -39,7 +40,7 @@ class HealingTest {
                 "devices subscribe",
                 5_000,
                 () -> publisher.isIn() && devices.stream().allMatch(SimClient::isSubscribed));
-        devices.forEach(device -> device.leave(Presence.Leaving.VANISH));
+        devices.forEach(device -> device.leave(ConnectionLifecycle.Leaving.VANISH));
         publish(publisher);
 
         victims.getFirst().crash();
@@ -58,14 +59,15 @@ class HealingTest {
                 () -> devices.stream().allMatch(device -> device.book.got.size() == 3));
         awaitHealing(without(victims));
 
-        victims.forEach(simulation::boot);
+        victims.forEach(SimNode::start);
         simulation.await("both rejoin", HEALED_MILLIS_MAX, simulation::allReady);
         simulation.await(
                 "both get their share",
                 HEALED_MILLIS_MAX,
                 () ->
                         isReplicated(simulation.nodes())
-                                && victims.stream().allMatch(node -> node.replicas() >= 2));
+                                && victims.stream()
+                                        .allMatch(node -> node.raft().replicas().size() >= 2));
         publish(publisher);
     }
 
@@ -76,16 +78,16 @@ class HealingTest {
         List<SimNode> rest = without(List.of(isolated));
         PartitionProbes probes = new PartitionProbes(simulation, isolated, rest);
         for (SimNode node : rest) {
-            simulation.net().cut(node.number, isolated.number);
-            simulation.net().cut(isolated.number, node.number);
+            simulation.network().cut(node.number(), isolated.number());
+            simulation.network().cut(isolated.number(), node.number());
         }
         probes.start();
 
         awaitHealing(rest);
         assertFalse(isolated.isReady());
-        rest.forEach(node -> assertEquals(5, node.running().members.size()));
+        rest.forEach(node -> assertEquals(5, node.members().size()));
 
-        simulation.net().heal();
+        simulation.network().heal();
         simulation.await("it rejoins", HEALED_MILLIS_MAX, simulation::allReady);
         awaitHealing(simulation.nodes());
         probes.verify();
@@ -97,16 +99,15 @@ class HealingTest {
         simulation.nodes().getFirst().crash();
         simulation.pass(20_000);
 
-        GroupConfiguration shard =
-                simulation.nodes().getLast().running().log.generation(new ShardId(0));
+        GroupConfiguration shard = simulation.nodes().getLast().raft().generation(new ShardId(0));
         assertNotNull(shard);
         assertEquals(3, shard.voters().size());
     }
 
     private void publish(SimClient publisher) {
-        publisher.publish("t/all", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
+        publisher.publish("t/all", QoS.EXACTLY_ONCE, PublishHistory.Kind.PASS);
         simulation.await(
-                "every shard stores it", 15_000, simulation.ledger().sent.getLast()::isAccepted);
+                "every shard stores it", 15_000, simulation.history().sent.getLast()::isAccepted);
     }
 
     private void awaitHealing(List<SimNode> nodes) {
@@ -115,7 +116,7 @@ class HealingTest {
     }
 
     private static boolean isReplicated(List<SimNode> nodes) {
-        return IntStream.range(0, NodeSettings.SHARDS)
+        return IntStream.range(0, Testbed.SHARDS)
                 .allMatch(shard -> holders(nodes, shard).size() == 3);
     }
 

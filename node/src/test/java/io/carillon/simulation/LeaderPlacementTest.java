@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class LeaderPlacementTest {
         throttle(35, List.of(slow));
         assertEquals(terms, terms(), "no shard moves back");
         assertTrue(simulation.passUntil(40_000, () -> led(slow) > 0));
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
     }
 
     @Test
@@ -43,7 +44,7 @@ class LeaderPlacementTest {
         victim.crash();
         simulation.pass(20_000);
         assertEquals(expected, terms());
-        simulation.boot(victim);
+        victim.start();
         assertTrue(simulation.passUntil(40_000, victim::isReady));
         assertEquals(expected, terms());
         assertTrue(simulation.passUntil(20_000, () -> led(victim) > 0));
@@ -66,13 +67,13 @@ class LeaderPlacementTest {
     }
 
     private static long led(SimNode node) {
-        return node.running().log.replicas().stream()
+        return node.raft().replicas().stream()
                 .filter(each -> each.role() == ReplicaStats.Role.LEADER)
                 .count();
     }
 
     private long terms() {
-        return simulation.nodes().getFirst().running().log.replicas().stream()
+        return simulation.nodes().getFirst().raft().replicas().stream()
                 .mapToLong(ReplicaStats::term)
                 .sum();
     }

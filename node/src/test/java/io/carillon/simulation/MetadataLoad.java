@@ -6,6 +6,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.simulation.world.SimNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ final class MetadataLoad {
 
     private static final long REVOCATION_MILLIS = 5_000;
 
-    private final World world;
+    private final CheckedWorld world;
     private final List<SimNode> nodes;
     private final List<Counter> counters;
     private final Map<String, Map<String, CompletableFuture<Optional<MetadataRow>>>> caches =
@@ -83,7 +84,7 @@ final class MetadataLoad {
         world.in(25, this::tick);
         SimNode writer = nodes.get(world.upTo(nodes.size()));
         if (writing && writer.isUp()) {
-            increment(writer.running().metadata, counters.get(world.upTo(counters.size())));
+            increment(writer.core().metadata(), counters.get(world.upTo(counters.size())));
         }
         for (SimNode node : nodes) {
             for (Counter counter : counters) {
@@ -91,7 +92,7 @@ final class MetadataLoad {
                         .filter(value -> value < counter.floor)
                         .ifPresent(
                                 value ->
-                                        world.bad(
+                                        world.violation(
                                                 "%s trusts %s=%d, replaced by %d"
                                                         .formatted(
                                                                 node,
@@ -123,21 +124,21 @@ final class MetadataLoad {
 
     private void acknowledge(Counter counter, long value) {
         if (!counter.acknowledged.add(value)) {
-            world.bad(counter.key + "=" + value + " was acknowledged twice");
+            world.violation(counter.key + "=" + value + " was acknowledged twice");
         }
         world.in(REVOCATION_MILLIS, () -> counter.floor = Math.max(counter.floor, value));
     }
 
     private Optional<Long> trusted(SimNode node, Counter counter) {
-        if (!node.isUp() || !node.running().metadata.isCurrent(counter.table, counter.key)) {
+        if (!node.isUp() || !node.core().metadata().isCurrent(counter.table, counter.key)) {
             return Optional.empty();
         }
-        MetadataStore store = node.running().metadata;
+        MetadataStore store = node.core().metadata();
         if (counter.table.isGlobal()) {
             return Optional.of(value(Optional.ofNullable(store.local(GLOBAL).get(counter.key))));
         }
         var row =
-                caches.computeIfAbsent(node.incarnationName(), _ -> newCache(store))
+                caches.computeIfAbsent(node + "/" + node.starts(), _ -> newCache(store))
                         .compute(
                                 counter.key,
                                 (key, cached) ->

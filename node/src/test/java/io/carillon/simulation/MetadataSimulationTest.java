@@ -13,6 +13,7 @@ import io.carillon.metadata.MetadataWrite;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.Shards;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ class MetadataSimulationTest {
 
     @AfterEach
     void nothingFailed() {
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
         simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
     }
 
@@ -49,7 +50,7 @@ class MetadataSimulationTest {
         simulation = Simulation.ofSize(seed, seed % 2 == 0 ? 5 : 3);
         MetadataLoad load = new MetadataLoad(simulation);
         simulation.pass(1_000);
-        Chaos faults = simulation.faults();
+        RandomFaults faults = simulation.faults();
         faults.start();
         simulation.pass(40_000);
         load.stopWriting();
@@ -69,8 +70,8 @@ class MetadataSimulationTest {
                 await(store(0).commit(MetadataWrite.put(GLOBAL, "revoked", VALUE))).laggingNodes());
         assertTrue(store(2).local(GLOBAL).containsKey("revoked"));
         for (int other : List.of(0, 1)) {
-            simulation.net().cut(2, other);
-            simulation.net().cut(other, 2);
+            simulation.network().cut(2, other);
+            simulation.network().cut(other, 2);
         }
         simulation.pass(8_000);
         load.stopWriting();
@@ -87,7 +88,7 @@ class MetadataSimulationTest {
         writes.gather(Gatherers.windowFixed(200))
                 .forEach(some -> some.stream().map(store(0)::commit).toList().forEach(this::await));
 
-        simulation.net().heal();
+        simulation.network().heal();
         simulation.await("it catches up", 30_000, load::hasConverged);
         assertEquals(store(0).local(GLOBAL).keySet(), store(2).local(GLOBAL).keySet());
     }
@@ -99,16 +100,16 @@ class MetadataSimulationTest {
         int cut = simulation.nodes().get(2).leads(0) ? 1 : 2;
         SimClient publisher = simulation.connect(simulation.nodes().get(cut), "p", false);
         for (int other : List.of(0, 3 - cut)) {
-            simulation.net().cut(cut, other);
-            simulation.net().cut(other, cut);
+            simulation.network().cut(cut, other);
+            simulation.network().cut(other, cut);
         }
         await(store(0).commit(MetadataWrite.put(GLOBAL, "stream", VALUE)));
         assertTrue(store(cut).isCurrent());
 
         assertEquals(List.of("n" + cut), await(store(0).fenceLaggingNodes()));
         assertFalse(store(cut).isCurrent());
-        publisher.publish("a", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
-        simulation.net().heal();
+        publisher.publish("a", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
+        simulation.network().heal();
         simulation.await(
                 "it catches up",
                 30_000,
@@ -116,8 +117,8 @@ class MetadataSimulationTest {
                     boolean applied = store(cut).local(GLOBAL).containsKey("stream");
                     assertTrue(
                             applied
-                                    || simulation.ledger().sent.stream()
-                                            .noneMatch(Ledger.Sent::isAccepted));
+                                    || simulation.history().sent.stream()
+                                            .noneMatch(PublishHistory.Sent::isAccepted));
                     return applied;
                 });
     }
@@ -131,7 +132,7 @@ class MetadataSimulationTest {
         simulation.await("it stops", 20_000, () -> !node.isUp());
         await(store(0).commit(MetadataWrite.delete(GLOBAL, "revoked")));
 
-        simulation.boot(node);
+        node.start();
         assertEquals(Set.of("revoked"), store(2).local(GLOBAL).keySet());
         simulation.await("it is trusted", 20_000, () -> node.isReady() || store(2).isCurrent());
         assertEquals(Set.of(), store(2).local(GLOBAL).keySet());
@@ -150,7 +151,7 @@ class MetadataSimulationTest {
         List<SimNode> dead =
                 simulation.nodes().stream().filter(node -> node.holds(0)).limit(2).toList();
         int live =
-                IntStream.range(0, NodeSettings.SHARDS)
+                IntStream.range(0, Testbed.SHARDS)
                         .filter(shard -> !dead.stream().allMatch(node -> node.holds(shard)))
                         .findFirst()
                         .orElseThrow();
@@ -158,7 +159,7 @@ class MetadataSimulationTest {
         simulation.pass(10_000);
 
         for (SimNode node : simulation.nodes().stream().filter(SimNode::isUp).toList()) {
-            MetadataStore store = store(node.number);
+            MetadataStore store = store(node.number());
             assertTrue(store.isCurrent(SHARDED, user));
             assertTrue(await(store.get(GLOBAL, "token")).isPresent());
             await(store.commit(MetadataWrite.put(SHARDED, keyOfShard(live), VALUE)));
@@ -174,21 +175,21 @@ class MetadataSimulationTest {
     @Test
     void finalizingNeedsAllNodesAndReachesLaterOnes() {
         simulation = new Simulation(1, 4);
-        simulation.world().initialFeatureLevel = FeatureLevel.INITIAL;
+        simulation.set("node.initialFeatureLevel", String.valueOf(FeatureLevel.INITIAL));
         simulation.found();
-        simulation.world().initialFeatureLevel = FeatureLevel.LATEST;
+        simulation.set("node.initialFeatureLevel", String.valueOf(FeatureLevel.LATEST));
         SimNode down = simulation.nodes().get(2);
         down.crash();
         simulation.pass(8_000);
         assertFails("node n2 is down", store(0).finalizeUpgrade(false));
-        simulation.boot(down);
+        down.start();
         simulation.await("it is back", 20_000, simulation::areUpReady);
         assertFails(
                 "carillonctl cluster finalize",
                 store(2).commit(MetadataWrite.put(GLOBAL, "a", VALUE)));
 
         assertEquals(List.of(), await(store(0).finalizeUpgrade(false)));
-        simulation.boot(simulation.nodes().get(3));
+        simulation.nodes().get(3).start();
         simulation.await("the new node is ready", 30_000, simulation::areUpReady);
         IntStream.range(0, 4)
                 .forEach(
@@ -200,18 +201,17 @@ class MetadataSimulationTest {
     private static String keyOfShard(int shard) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "u" + i)
-                .filter(key -> Shards.number(key, NodeSettings.SHARDS) == shard)
+                .filter(key -> Shards.number(key, Testbed.SHARDS) == shard)
                 .findFirst()
                 .orElseThrow();
     }
 
     private ReplicatedMetadata store(int node) {
-        return simulation.nodes().get(node).running().metadata;
+        return simulation.nodes().get(node).core().metadata();
     }
 
     private <T> T await(CompletableFuture<T> call) {
-        simulation.await("the call completes", 11_000, call::isDone);
-        return call.join();
+        return simulation.finish(call);
     }
 
     private void assertFails(String cause, CompletableFuture<?> call) {

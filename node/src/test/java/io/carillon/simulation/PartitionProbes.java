@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,8 @@ final class PartitionProbes {
 
     private void round(int number) {
         SimNode node = healthy.get(number % healthy.size());
-        movers.get(number).connect(node, false); // Presence probes the replaced connection
+        movers.get(number)
+                .connect(node, false); // ConnectionLifecycle probes the replaced connection
         String topic = "t/" + number;
         subscribers.put(
                 topic, simulation.connect(node, "subscriber" + number, number % 3 == 0, topic));
@@ -65,7 +67,7 @@ final class PartitionProbes {
         }
         Stream.of(faultyPublisher, healthyPublisher)
                 .filter(SimClient::isIn)
-                .forEach(each -> each.publish(topic, QoS.AT_LEAST_ONCE, Ledger.Kind.PASS));
+                .forEach(each -> each.publish(topic, QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS));
     }
 
     /** The clients of healthy nodes that still wait, or were rejected or disconnected. */
@@ -83,14 +85,14 @@ final class PartitionProbes {
 
     void verify() {
         assertEquals(List.of(), unserved());
-        assertTrue(simulation.ledger().accepted() >= ROUNDS);
-        for (Ledger.Sent message : simulation.ledger().sent) {
+        assertTrue(simulation.history().accepted() >= ROUNDS);
+        for (PublishHistory.Sent message : simulation.history().sent) {
             assertTrue(
                     !message.isAccepted()
                             || subscribers.get(message.topic).book.got.containsKey(message.number),
                     "P3: lost " + message);
         }
-        new Promises(simulation.world(), simulation.ledger(), movers).connections();
-        assertEquals(List.of(), simulation.world().bad);
+        new GuaranteeChecks(simulation.world(), simulation.history(), movers).connections();
+        assertEquals(List.of(), simulation.world().violations);
     }
 }

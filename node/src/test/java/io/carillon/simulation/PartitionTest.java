@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.metrics.Metric;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import io.carillon.testing.Tiers;
 import java.util.List;
@@ -41,7 +43,7 @@ class PartitionTest {
         faulty = simulation.nodes().stream().filter(node -> node.leads(0)).findAny().orElseThrow();
         healthy = simulation.nodes().stream().filter(node -> !node.equals(faulty)).toList();
         probes = new PartitionProbes(simulation, faulty, healthy);
-        Log.say(simulation.world(), faulty + " becomes faulty");
+        simulation.world().log(faulty + " becomes faulty");
     }
 
     @ParameterizedTest
@@ -52,17 +54,17 @@ class PartitionTest {
 
         for (SimNode node : healthy) {
             simulation
-                    .net()
+                    .network()
                     .cut(
-                            inbound ? node.number : faulty.number,
-                            inbound ? faulty.number : node.number);
+                            inbound ? node.number() : faulty.number(),
+                            inbound ? faulty.number() : node.number());
         }
         simulation.world().in(2_750, () -> healthy.getLast().pause(2_000));
         probes.start();
         simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
         assertFalse(faulty.isReady());
         assertTrue(healthy.stream().allMatch(SimNode::isReady));
-        simulation.net().heal();
+        simulation.network().heal();
         end();
     }
 
@@ -70,21 +72,31 @@ class PartitionTest {
     @MethodSource("clusters")
     void aNodeRegainsItsLeaseOverSlowLinks(int nodes, long seed) {
         begin(nodes, seed);
-        simulation.net().delay(faulty, 1_500);
-        simulation.world().in(3_000, faulty::jumpClock);
+        simulation.network().delay(faulty, 1_500);
+        simulation.world().in(3_000, () -> faulty.stepClock(1_000));
         probes.start();
         simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
         end();
         assertEquals(1, faulty.lapses());
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
-        healthy.forEach(node -> assertEquals(0, node.routeTimeouts(), "SUBACKs at " + node));
+        healthy.forEach(
+                node ->
+                        assertEquals(
+                                0,
+                                node.metrics().value(Metric.ROUTE_TIMEOUTS),
+                                "SUBACKs at " + node));
     }
 
     private void end() {
         simulation.await("all nodes are ready", 20_000, simulation::allReady);
         simulation.pass(2_000);
         probes.verify();
-        healthy.forEach(node -> assertEquals(0, node.reattachTimeouts(), "timeouts at " + node));
+        healthy.forEach(
+                node ->
+                        assertEquals(
+                                0,
+                                node.core().shardMetrics().reattachTimeouts.sum(),
+                                "timeouts at " + node));
         simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
     }
 }

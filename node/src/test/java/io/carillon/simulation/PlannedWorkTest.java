@@ -3,6 +3,8 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -20,7 +22,7 @@ class PlannedWorkTest {
     private static final int READY_MILLIS_MAX = 40_000;
 
     /** Of three replicas of each shard on five nodes. */
-    private static final int SHARE = 3 * NodeSettings.SHARDS / 5;
+    private static final int SHARE = 3 * Testbed.SHARDS / 5;
 
     @Test
     void hardlyAnybodyFeelsThatANodeIsRestarted() {
@@ -37,7 +39,7 @@ class PlannedWorkTest {
         simulation.pass(5_000);
         long stopped = load.longestGapMillis(from);
         assertEquals(2, load.connectsMax(), "connections of those who were at that node");
-        simulation.boot(node);
+        node.start();
         assertTrue(simulation.passUntil(READY_MILLIS_MAX, simulation::areUpReady));
         simulation.pass(3_000);
         end(seed, "stopped " + stopped + " ms, all", simulation, load.longestGapMillis(from));
@@ -52,12 +54,11 @@ class PlannedWorkTest {
         Simulation simulation = new Simulation(seed, Simulation.NODES);
         SteadyLoad load = begin(simulation);
         SimNode node = simulation.nodes().get(1);
-        Running drained = node.running();
-        drained.loop.execute(() -> drained.core.drainClients(1_000));
-        assertTrue(simulation.passUntil(READY_MILLIS_MAX, () -> !node.takesClients()));
+        simulation.finish(new SimOperator(node).drain());
+        assertTrue(simulation.passUntil(READY_MILLIS_MAX, () -> !SteadyLoad.takesClients(node)));
         simulation.pass(5_000);
         assertEquals(2, load.connectsMax(), "connections of those who were at that node");
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
     }
 
     @Test
@@ -70,12 +71,14 @@ class PlannedWorkTest {
         SteadyLoad load = begin(simulation);
         long from = simulation.world().now();
         List<SimNode> added = simulation.nodes().subList(Simulation.NODES, Simulation.NODES + 2);
-        added.forEach(simulation::boot);
+        added.forEach(SimNode::start);
         assertTrue(simulation.passUntil(READY_MILLIS_MAX, simulation::areUpReady));
         assertTrue(
                 simulation.passUntil(
                         READY_MILLIS_MAX,
-                        () -> added.stream().allMatch(each -> each.replicas() >= SHARE)),
+                        () ->
+                                added.stream()
+                                        .allMatch(each -> each.raft().replicas().size() >= SHARE)),
                 "they get their share");
         simulation.pass(8_000); // leaderships follow
         end(seed, "grown", simulation, load.longestGapMillis(from));
@@ -96,7 +99,7 @@ class PlannedWorkTest {
 
     private static void end(long seed, String what, Simulation simulation, long gapMillis) {
         System.out.println("seed " + seed + ", " + what + ": longest gap " + gapMillis + " ms");
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
         for (SimNode node : simulation.nodes()) {
             assertEquals(0, node.lapses(), node + " was ready, and then not");
         }

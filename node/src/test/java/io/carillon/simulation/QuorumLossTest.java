@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.simulation.world.SimNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class QuorumLossTest {
                         .limit(2)
                         .toList();
         int liveShard =
-                IntStream.range(0, NodeSettings.SHARDS)
+                IntStream.range(0, Testbed.SHARDS)
                         .filter(shard -> !dead.stream().allMatch(node -> node.holds(shard)))
                         .findFirst()
                         .orElseThrow();
@@ -50,19 +51,22 @@ class QuorumLossTest {
                 () -> Stream.of(affected, bystander, publisher).allMatch(SimClient::isSubscribed));
 
         dead.forEach(SimNode::crash);
-        Ledger.Sent retained =
+        PublishHistory.Sent retained =
                 publish(
                         publisher,
                         name(node, "r/", DEAD_SHARD),
                         QoS.AT_LEAST_ONCE,
-                        Ledger.Kind.BE_RETAINED);
+                        PublishHistory.Kind.BE_RETAINED);
         simulation.pass(5_000);
         assertFalse(publisher.isDone(), "it could be a failover so far");
         simulation.await("the backlog is rejected", 7_000, () -> retained.refusedMillis >= 0);
 
-        Ledger.Sent broadcast = publish(publisher, "t/all", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
-        Ledger.Sent unrelated = publish(publisher, "t/other", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
-        Ledger.Sent once = publish(publisher, "t/all", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
+        PublishHistory.Sent broadcast =
+                publish(publisher, "t/all", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
+        PublishHistory.Sent unrelated =
+                publish(publisher, "t/other", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
+        PublishHistory.Sent once =
+                publish(publisher, "t/all", QoS.EXACTLY_ONCE, PublishHistory.Kind.PASS);
         SimClient rejected = simulation.connect(node, name(node, "c", DEAD_SHARD), true);
         SimClient accepted = simulation.connect(node, name(node, "d", liveShard), true, "new");
         simulation.pass(500);
@@ -75,12 +79,12 @@ class QuorumLossTest {
         assertFalse(rejected.isConnecting());
         assertTrue(accepted.isSubscribed());
 
-        dead.forEach(simulation::boot);
+        dead.forEach(SimNode::start);
         simulation.await(
                 "the shard recovers",
                 20_000,
                 () -> once.isAccepted() && affected.book.got.containsKey(once.number));
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
         nodes.forEach(each -> assertEquals(0, each.lapses() + each.failures(), each.toString()));
     }
 
@@ -90,7 +94,7 @@ class QuorumLossTest {
         List<SimNode> dead =
                 nodes.stream().filter(each -> each.holds(DEAD_SHARD)).limit(2).toList();
         List<Integer> live =
-                IntStream.range(0, NodeSettings.SHARDS)
+                IntStream.range(0, Testbed.SHARDS)
                         .filter(shard -> !dead.stream().allMatch(each -> each.holds(shard)))
                         .boxed()
                         .toList();
@@ -101,8 +105,12 @@ class QuorumLossTest {
                         .orElseThrow();
         SimClient publisher = simulation.connect(node, "p", false);
         simulation.await("the publisher connects", 5_000, publisher::isIn);
-        for (int shard = 0; shard < NodeSettings.SHARDS; shard++) {
-            publish(publisher, name(node, "r/", shard), QoS.EXACTLY_ONCE, Ledger.Kind.BE_RETAINED);
+        for (int shard = 0; shard < Testbed.SHARDS; shard++) {
+            publish(
+                    publisher,
+                    name(node, "r/", shard),
+                    QoS.EXACTLY_ONCE,
+                    PublishHistory.Kind.BE_RETAINED);
             simulation.await("the message is retained", 5_000, publisher::isDone);
         }
         dead.forEach(SimNode::crash);
@@ -118,7 +126,7 @@ class QuorumLossTest {
                         Profile.NO_WILL,
                         wishes,
                         false);
-        SimClient subscriber = new SimClient(simulation.world(), simulation.ledger(), profile);
+        SimClient subscriber = new SimClient(simulation.world(), simulation.history(), profile);
         subscriber.connect(node, false);
         Map<String, Integer> got = subscriber.book.gotRetained;
         simulation.await(
@@ -133,28 +141,29 @@ class QuorumLossTest {
                         .findFirst()
                         .orElseThrow();
         leader.crash();
-        simulation.boot(leader);
-        dead.forEach(simulation::boot);
+        leader.start();
+        dead.forEach(SimNode::start);
         simulation.await(
                 "the replay completes",
                 30_000,
                 () -> got.containsKey(name(node, "r/", DEAD_SHARD)));
         simulation.pass(5_000);
-        assertEquals(NodeSettings.SHARDS, got.size());
-        assertEquals(NodeSettings.SHARDS, subscriber.book.replayed, "nothing is repeated");
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(Testbed.SHARDS, got.size());
+        assertEquals(Testbed.SHARDS, subscriber.book.replayed, "nothing is repeated");
+        assertEquals(List.of(), simulation.world().violations);
     }
 
-    private Ledger.Sent publish(SimClient client, String topic, QoS qos, Ledger.Kind kind) {
+    private PublishHistory.Sent publish(
+            SimClient client, String topic, QoS qos, PublishHistory.Kind kind) {
         client.publish(topic, qos, kind);
-        return simulation.ledger().sent.getLast();
+        return simulation.history().sent.getLast();
     }
 
     /** A client ID or topic that belongs to the shard. */
     private static String name(SimNode node, String prefix, int shard) {
         return IntStream.range(0, 1_000)
                 .mapToObj(i -> prefix + i)
-                .filter(name -> node.running().serving.shards.number(name) == shard)
+                .filter(name -> node.core().shards().number(name) == shard)
                 .findFirst()
                 .orElseThrow();
     }

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages that may be retained, by what was published. */
 final class RetainedState {
-    private final Ledger ledger;
+    private final PublishHistory history;
 
-    RetainedState(Ledger ledger) {
-        this.ledger = ledger;
+    RetainedState(PublishHistory history) {
+        this.history = history;
     }
 
     /**
@@ -18,16 +18,18 @@ final class RetainedState {
      *
      * @param there the number of what is retained, or null if nothing is
      */
-    Ledger.@Nullable Sent passedOver(String topic, @Nullable Integer there, long beforeMillis) {
-        List<Ledger.Sent> accepted =
+    PublishHistory.@Nullable Sent passedOver(
+            String topic, @Nullable Integer there, long beforeMillis) {
+        List<PublishHistory.Sent> accepted =
                 of(topic, each -> each.isAccepted() && each.acceptedMillis < beforeMillis);
         if (there != null) {
-            return replaces(accepted, ledger.sent.get(there));
+            return replaces(accepted, history.sent.get(there));
         }
         if (accepted.isEmpty()) {
             return null;
         }
-        for (Ledger.Sent clear : of(topic, each -> each.kind == Ledger.Kind.CLEAR)) {
+        for (PublishHistory.Sent clear :
+                of(topic, each -> each.kind == PublishHistory.Kind.CLEAR)) {
             if (replaces(accepted, clear) == null) {
                 return null;
             }
@@ -35,20 +37,21 @@ final class RetainedState {
         return accepted.getLast();
     }
 
-    private List<Ledger.Sent> of(String topic, Predicate<Ledger.Sent> which) {
-        return ledger.sent.stream()
+    private List<PublishHistory.Sent> of(String topic, Predicate<PublishHistory.Sent> which) {
+        return history.sent.stream()
                 .filter(each -> each.isRetained() && each.topic.equals(topic) && which.test(each))
                 .toList();
     }
 
-    private static Ledger.@Nullable Sent replaces(List<Ledger.Sent> those, Ledger.Sent there) {
+    private static PublishHistory.@Nullable Sent replaces(
+            List<PublishHistory.Sent> those, PublishHistory.Sent there) {
         return those.stream().filter(each -> each.mustReplace(there)).findFirst().orElse(null);
     }
 
     /** The topics that were ever to be retained. */
     List<String> topics() {
-        return ledger.sent.stream()
-                .filter(Ledger.Sent::isRetained)
+        return history.sent.stream()
+                .filter(PublishHistory.Sent::isRetained)
                 .map(each -> each.topic)
                 .distinct()
                 .toList();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,7 +46,7 @@ class SilentFailureTest {
     private void assertMembersFor(int millis, int members) {
         for (int passed = 0; passed < millis; passed += 50) {
             simulation.pass(50);
-            healthy.forEach(node -> assertEquals(members, node.running().members.present().size()));
+            healthy.forEach(node -> assertEquals(members, node.members().present().size()));
         }
     }
 
@@ -54,7 +55,7 @@ class SilentFailureTest {
     void sessionsPublishersAndNewSubscribersAreServedInTime(long seed) {
         begin(seed);
         faulty.pause(7_000);
-        publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        publisher.publish("t", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
         clients.forEach(client -> client.connect(healthy.getLast(), false));
         SimClient subscriber = simulation.connect(healthy.getFirst(), "new", false, "other");
 
@@ -66,13 +67,13 @@ class SilentFailureTest {
                                 && subscriber.isSubscribed()
                                 && clients.stream().allMatch(SimClient::isIn));
 
-        assertEquals(1, simulation.ledger().accepted());
+        assertEquals(1, simulation.history().accepted());
         assertMembersFor(2_500, 2);
         simulation.pass(2_500);
         simulation.await("the node is back", 5_000, simulation::allReady);
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
-        new Promises(simulation.world(), simulation.ledger(), clients).connections();
-        assertEquals(List.of(), simulation.world().bad);
+        new GuaranteeChecks(simulation.world(), simulation.history(), clients).connections();
+        assertEquals(List.of(), simulation.world().violations);
     }
 
     @ParameterizedTest
@@ -80,12 +81,12 @@ class SilentFailureTest {
     void aPauseOfThreeSecondsCostsNoMembershipConnectionOrMessage(long seed) {
         begin(seed);
         faulty.pause(3_000);
-        publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        publisher.publish("t", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
 
         assertMembersFor(8_000, 3);
 
         assertTrue(clients.stream().allMatch(each -> each.isIn() && !each.book.got.isEmpty()));
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
-        assertEquals(List.of(), simulation.world().bad);
+        assertEquals(List.of(), simulation.world().violations);
     }
 }

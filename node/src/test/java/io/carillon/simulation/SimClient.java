@@ -13,21 +13,22 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Unsuback;
+import io.carillon.simulation.world.SimNode;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client that keeps to the standard: what it is told to do, and what comes of it. Its {@link
- * Presence} is its connection, {@link ClientSession} what is under way, {@link Subscriptions} what
- * it may expect, {@link DeliveryRecord} what it got.
+ * ConnectionLifecycle} is its connection, {@link ClientSession} what is under way, {@link
+ * Subscriptions} what it may expect, {@link DeliveryRecord} what it got.
  */
 final class SimClient {
     final Profile profile;
     final Subscriptions subscriptions;
     final DeliveryRecord book;
-    private final World world;
-    private final Ledger ledger;
-    private final Presence presence;
+    private final CheckedWorld world;
+    private final PublishHistory history;
+    private final ConnectionLifecycle presence;
     private final ClientSession kept;
     private final FeedCheck feeds;
     private int session;
@@ -38,16 +39,16 @@ final class SimClient {
     /** False for a client that hangs. */
     boolean acknowledges = true;
 
-    SimClient(World world, Ledger ledger, Profile profile) {
+    SimClient(CheckedWorld world, PublishHistory history, Profile profile) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.profile = profile;
-        this.subscriptions = new Subscriptions(world, ledger, profile);
-        this.book = new DeliveryRecord(world, ledger, profile, subscriptions);
-        this.presence = new Presence(world, ledger, profile);
+        this.subscriptions = new Subscriptions(world, history, profile);
+        this.book = new DeliveryRecord(world, history, profile, subscriptions);
+        this.presence = new ConnectionLifecycle(world, history, profile);
         this.kept = new ClientSession(world);
         this.application = book::take;
-        this.feeds = new FeedCheck(world, ledger, this);
+        this.feeds = new FeedCheck(world, history, this);
     }
 
     boolean isConnecting() {
@@ -87,9 +88,9 @@ final class SimClient {
         presence.connect(node, this, clean);
     }
 
-    void leave(Presence.Leaving how) {
+    void leave(ConnectionLifecycle.Leaving how) {
         presence.leave(how);
-        if (how == Presence.Leaving.GOODBYE_FOR_GOOD) {
+        if (how == ConnectionLifecycle.Leaving.GOODBYE_FOR_GOOD) {
             subscriptions.doubted();
         }
     }
@@ -113,17 +114,18 @@ final class SimClient {
         return isIn() && kept.hasRoom();
     }
 
-    void publish(String topic, QoS qos, Ledger.Kind kind) {
-        Ledger.Sent message = ledger.add(profile.id(), session, topic, qos, kind, world.now());
+    void publish(String topic, QoS qos, PublishHistory.Kind kind) {
+        PublishHistory.Sent message =
+                history.add(profile.id(), session, topic, qos, kind, world.now());
         send(kept.publish(message));
-        Log.say(world, connection() + " publishes " + message);
+        world.log(connection() + " publishes " + message);
     }
 
     /** It takes a filter back, or wants one again. */
     void changeMind() {
         Packet packet = subscriptions.changeMind();
         if (packet != null) {
-            Log.say(world, connection() + " sends " + packet);
+            world.log(connection() + " sends " + packet);
             send(packet);
         }
     }
@@ -155,7 +157,7 @@ final class SimClient {
             case Connack connack -> connack(connack, from);
             case Suback suback -> suback(suback, from);
             case Unsuback unsuback -> {
-                Log.say(world, from + " has " + unsuback);
+                world.log(from + " has " + unsuback);
                 subscriptions.unsubscribed(unsuback.packetId());
             }
             case Publish publish -> publish(publish);
@@ -165,18 +167,18 @@ final class SimClient {
                     send(answer);
                 }
             }
-            case Disconnect disconnect -> Log.say(world, from + " is told " + disconnect.reason());
-            default -> world.bad(from + " gets " + packet);
+            case Disconnect disconnect -> world.log(from + " is told " + disconnect.reason());
+            default -> world.violation(from + " gets " + packet);
         }
     }
 
     private void connack(Connack connack, SimConnection from) {
         if (connack.reason() != ReasonCode.SUCCESS) {
-            Log.say(world, from + " is refused: " + connack.reason());
+            world.log(from + " is refused: " + connack.reason());
             return; // it is closed next
         }
         boolean present = connack.sessionPresent();
-        Log.say(world, from + " is in, present=" + present);
+        world.log(from + " is in, present=" + present);
         presence.begins(present);
         if (!present) {
             session++;
@@ -189,10 +191,10 @@ final class SimClient {
     }
 
     private void suback(Suback suback, SimConnection from) {
-        Log.say(world, from + " has SUBACK " + suback.reasons());
+        world.log(from + " has SUBACK " + suback.reasons());
         Profile.Wish wish = subscriptions.subscribed(suback);
         if (wish == null) {
-            leave(Presence.Leaving.VANISH);
+            leave(ConnectionLifecycle.Leaving.VANISH);
         } else if (wish.isReplayed(profile.version())) {
             feeds.begin(wish, from);
         }

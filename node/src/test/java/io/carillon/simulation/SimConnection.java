@@ -1,156 +1,90 @@
 package io.carillon.simulation;
 
-import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.mqtt.codec.MalformedPacket;
-import io.carillon.mqtt.codec.PacketDecoder;
-import io.carillon.mqtt.codec.PacketEncoder;
-import io.carillon.mqtt.codec.Side;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Disconnect;
-import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import org.jspecify.annotations.Nullable;
+import io.carillon.simulation.world.ClientCodec;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimSocket;
 
-/** A client's connection to a node: bytes both ways, each way in order and after a while. */
-final class SimConnection {
+/** One connection of a {@link SimClient}, observed at both ends. */
+final class SimConnection implements SimSocket.Listener {
     final String name;
     final int number;
-    final SimNode node;
-    private final World world;
+    private final CheckedWorld world;
     private final SimClient client;
-    private final int boot;
-    private final PacketEncoder encoder;
-    private final PacketDecoder decoder;
-    private final ByteBuf incoming = Unpooled.buffer();
-    private @Nullable SimChannel channel;
-    private long upMillis;
-    private long downMillis;
-    private boolean told;
-
-    /** When the server had a DISCONNECT of the open connection, or -1. */
+    private final SimSocket socket;
+    private final ClientCodec atClient;
+    private final ClientCodec atServer;
+    private long unreadBytes;
+    private boolean saidGoodbye;
     private long goodbyeMillis = -1;
+    private boolean accepted;
 
-    /** The server has let it in at some time. */
-    private boolean wasIn;
-
-    SimConnection(World world, SimNode node, SimClient client, int number) {
-        MqttVersion version = client.profile.version();
+    SimConnection(CheckedWorld world, SimNode node, SimClient client, int number) {
         this.world = world;
-        this.node = node;
         this.client = client;
         this.number = number;
         this.name = client + "#" + number;
-        this.boot = node.boot();
-        this.encoder = new PacketEncoder(version, world.clock, Side.CLIENT);
-        encoder.peer(Integer.MAX_VALUE, true, 0);
-        this.decoder = new PacketDecoder(DecoderLimits.DEFAULT, world.clock, Side.CLIENT);
-        decoder.accepted(version, 0);
-        upstream(() -> channel = node.running().serving.accept());
+        atClient = new ClientCodec(client.profile.version(), world.clock());
+        atServer = new ClientCodec(client.profile.version(), world.clock());
+        socket = node.connect(this);
         world.conns.add(this);
     }
 
-    private void upstream(Runnable event) {
-        upMillis = Math.max(upMillis, world.now() + world.upTo(3));
-        world.in(
-                upMillis - world.now(),
-                () -> {
-                    if (node.isUp(boot)) {
-                        event.run();
-                    }
-                });
-    }
-
     void send(Packet packet) {
-        ByteBuf bytes = Unpooled.buffer();
-        encoder.encode(packet, bytes);
-        upstream(
-                () ->
-                        node.running()
-                                .serving
-                                .later(
-                                        () -> {
-                                            if (isServed()) {
-                                                if (packet instanceof Disconnect) {
-                                                    goodbyeMillis = world.now();
-                                                }
-                                                channel.writeInbound(bytes);
-                                            }
-                                        }));
+        byte[] bytes = atClient.encode(packet);
+        unreadBytes += bytes.length;
+        saidGoodbye |= packet instanceof Disconnect;
+        socket.send(bytes);
     }
 
-    /** The client is gone, and the server hears of it. */
+    /** Closes the socket without a DISCONNECT. */
     void vanish() {
-        upstream(
-                () ->
-                        node.running()
-                                .serving
-                                .later(
-                                        () -> {
-                                            if (isServed()) {
-                                                var _ = channel.close();
-                                            }
-                                        }));
+        socket.close();
     }
 
-    private boolean isServed() {
-        return channel != null && channel.isOpen();
-    }
-
-    /** When the server had the client's goodbye on the open connection, or -1. */
+    /** When the server read the client's DISCONNECT, or -1. */
     long goodbyeMillis() {
         return goodbyeMillis;
     }
 
-    /** True if the server has let this one in and not ended it. */
+    /** True if the server has accepted it and not closed it. */
     boolean isOpenAtServer() {
-        return wasIn && node.isUp(boot) && isServed();
+        return accepted && socket.isOpenAtServer();
     }
 
-    /** Carries what the server wrote to the client; false if there is nothing more to come. */
-    boolean pump() {
-        if (!node.isUp(boot)) {
-            tell(() -> client.closed(this));
-            return false;
+    @Override
+    public void read(byte[] bytes) {
+        unreadBytes -= bytes.length;
+        if (saidGoodbye && unreadBytes == 0) {
+            goodbyeMillis = world.now();
         }
-        SimChannel from = channel;
-        if (from == null) {
-            return true;
-        }
-        for (ByteBuf bytes = from.readOutbound(); bytes != null; bytes = from.readOutbound()) {
-            incoming.writeBytes(bytes);
-            bytes.release();
-        }
-        try {
-            for (Packet packet = decoder.decode(incoming);
-                    packet != null;
-                    packet = decoder.decode(incoming)) {
-                Packet read = packet;
-                if (read instanceof Connack connack && !connack.reason().isError()) {
-                    wasIn = true;
-                    client.letIn(this);
-                } else if (!(read instanceof Disconnect)) {
-                    client.told(this, read);
-                }
-                world.trace(read.getClass().getSimpleName().hashCode());
-                tell(() -> client.received(this, read));
-            }
-        } catch (MalformedPacket e) {
-            world.bad(name + " gets what is no packet: " + e);
-        }
-        incoming.discardSomeReadBytes();
-        if (!from.isOpen() && !told) {
-            told = true;
-            tell(() -> client.closed(this));
-            return false;
-        }
-        return true;
     }
 
-    private void tell(Runnable event) {
-        downMillis = Math.max(downMillis, world.now() + world.upTo(3));
-        world.in(downMillis - world.now(), event);
+    @Override
+    public void written(byte[] bytes) {
+        atServer.decode(
+                bytes,
+                packet -> {
+                    if (packet instanceof Connack connack && !connack.reason().isError()) {
+                        accepted = true;
+                        client.letIn(this);
+                    } else if (!(packet instanceof Disconnect)) {
+                        client.told(this, packet);
+                    }
+                });
+    }
+
+    @Override
+    public void received(byte[] bytes) {
+        atClient.decode(bytes, packet -> client.received(this, packet));
+    }
+
+    @Override
+    public void closed() {
+        world.conns.remove(this);
+        client.closed(this);
     }
 
     @Override

@@ -1,10 +1,16 @@
 package io.carillon.simulation;
 
+import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.simulation.world.SimCluster;
+import io.carillon.simulation.world.SimNetwork;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.Tuning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,18 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation {
     static final int NODES = 3;
+
+    /** A load balancer needs a second to notice that a node is not ready. */
+    static final long NOTICE_MILLIS = 1_000;
+
+    private static final long POLL_MILLIS = 50;
     private static final long START_MILLIS_MAX = 20_000;
     private static final long SETTLE_MILLIS_MAX = 60_000;
     private static final long REST_MILLIS = 4_000;
-    private final World world;
-    private final List<SimNode> nodes = new ArrayList<>();
-    private final Net net;
-    private final Membership membership;
-    private final SharedMaps maps;
-    private final Ledger ledger = new Ledger();
-    private final Promises promises;
-    private final Chaos chaos;
-    private final ClientDriver crowd;
+    private final CheckedWorld world;
+    private final SimCluster cluster;
+    private final List<SimNode> nodes;
+    private final PublishHistory history = new PublishHistory();
+    private final GuaranteeChecks checks;
+    private final RandomFaults faults;
+    private final ClientDriver driver;
     private @Nullable StreamReaders streams;
 
     /**
@@ -37,102 +46,111 @@ final class Simulation {
     record Outcome(
             long seed, long trace, int sent, long accepted, int disturbances, List<String> bad) {}
 
-    private Simulation(long seed, Chaos.Strength strength) {
+    private Simulation(long seed, RandomFaults.Strength strength) {
         this(seed, strength, NODES);
     }
 
     /** One of so many nodes, of which the first three found the cluster; nothing disturbs it. */
     Simulation(long seed, int count) {
-        this(seed, Chaos.Strength.GENTLE, count);
+        this(seed, RandomFaults.Strength.GENTLE, count);
     }
 
-    private Simulation(long seed, Chaos.Strength strength, int count) {
-        world = new World(seed);
-        net = new Net(world, nodes, count);
-        membership = new Membership(world, net, nodes);
-        maps = new SharedMaps(world, net, nodes);
-        chaos = new Chaos(world, net, membership, nodes, strength);
-        crowd = new ClientDriver(world, ledger, nodes);
-        promises = new Promises(world, ledger, crowd.clients());
+    private Simulation(long seed, RandomFaults.Strength strength, int count) {
+        world = new CheckedWorld(seed);
+        cluster = new SimCluster(world);
+        nodes = cluster.nodes();
+        faults = new RandomFaults(world, cluster, strength);
+        driver = new ClientDriver(world, history, nodes);
+        checks = new GuaranteeChecks(world, history, driver.clients());
         for (int i = 0; i < count; i++) {
-            nodes.add(new SimNode(this, world, i));
+            cluster.add(Testbed.settings(true)).tune(Tuning.SHORT_RAFT_LOGS);
         }
+        set("mqtt.queue.maxMessages", "100000");
+        set("mqtt.maxInflight", "20");
+        set("mqtt.maxInflightFast", "20");
+        set("node.shutdownDelay", (NOTICE_MILLIS + 500) + "ms");
+        look();
     }
 
-    /** Runs so many seconds of chaos, then lets the cluster come to rest and checks it. */
-    static Outcome run(long seed, int seconds, Chaos.Strength strength) {
+    /** Configures all nodes for their next start. */
+    void set(String key, String value) {
+        nodes.forEach(node -> node.set(key, value));
+    }
+
+    <T> T finish(CompletableFuture<T> call) {
+        await("the call completes", 11_000, call::isDone);
+        return call.join();
+    }
+
+    /** Runs so many seconds of faults, then lets the cluster come to rest and checks it. */
+    static Outcome run(long seed, int seconds, RandomFaults.Strength strength) {
         return run(seed, seconds, strength, false);
     }
 
     /** Streams are optional, because they change what a seed does. */
-    static Outcome run(long seed, int seconds, Chaos.Strength strength, boolean withStreams) {
+    static Outcome run(
+            long seed, int seconds, RandomFaults.Strength strength, boolean withStreams) {
         Simulation simulation = new Simulation(seed, strength);
         if (withStreams) {
-            simulation.streams = new StreamReaders(simulation.world, simulation.ledger);
-            simulation.crowd.clients().addAll(simulation.streams.persistentReaders());
+            simulation.streams = new StreamReaders(simulation);
+            simulation.driver.clients().addAll(simulation.streams.persistentReaders());
         }
         try {
             simulation.runAll(seconds);
         } catch (RuntimeException e) {
-            simulation.world.bad("thrown: " + e);
-            if (Log.isOn()) {
+            simulation.world.violation("thrown: " + e);
+            if (CheckedWorld.TRACE) {
                 e.printStackTrace();
             }
         }
         return new Outcome(
                 seed,
                 simulation.world.traced(),
-                simulation.ledger.sent.size(),
-                simulation.ledger.accepted(),
-                simulation.chaos.count(),
-                simulation.world.bad);
+                simulation.history.sent.size(),
+                simulation.history.accepted(),
+                simulation.faults.count(),
+                simulation.world.violations);
     }
 
-    Net net() {
-        return net;
+    SimNetwork network() {
+        return cluster.network();
     }
 
     /** All kinds of faults, for a test that brings its own load. */
-    Chaos faults() {
-        return new Chaos(world, net, membership, nodes, Chaos.Strength.ALL);
+    RandomFaults faults() {
+        return new RandomFaults(world, cluster, RandomFaults.Strength.ALL);
     }
 
-    World world() {
+    CheckedWorld world() {
         return world;
     }
 
-    Ledger ledger() {
-        return ledger;
+    PublishHistory history() {
+        return history;
     }
 
     List<SimNode> nodes() {
         return nodes;
     }
 
-    void startFirstNodes() {
-        nodes.subList(0, NODES).forEach(chaos::boot);
-        membership.start();
-    }
-
     /** Starts the first nodes, and waits until they are ready. */
     void found() {
-        startFirstNodes();
+        nodes.subList(0, NODES).forEach(SimNode::start);
         if (!passUntil(START_MILLIS_MAX, this::areUpReady)) {
-            world.bad("liveness: the cluster is not founded: " + states());
+            world.violation("liveness: the cluster is not founded: " + states());
         }
     }
 
-    /** A ready cluster of that size, with the default connect timeout and its replicas spread. */
+    /** A ready cluster of that size, with its replicas spread. */
     static Simulation ofSize(long seed, int count) {
         return ofSize(seed, count, 0);
     }
 
     static Simulation ofSize(long seed, int count, long replaceAfterMillis) {
         Simulation simulation = new Simulation(seed, count);
-        simulation.world.connectMillis = 10_000;
-        simulation.world.replaceAfterMillis = replaceAfterMillis;
+        simulation.set("cluster.replaceAfter", replaceAfterMillis + "ms");
         simulation.found();
-        simulation.nodes.forEach(simulation::boot);
+        simulation.nodes.forEach(SimNode::start);
         simulation.await("all nodes are ready", SETTLE_MILLIS_MAX, simulation::allReady);
         simulation.pass(count > NODES ? 2 * REST_MILLIS : 0);
         return simulation;
@@ -162,7 +180,7 @@ final class Simulation {
         SimClient client =
                 new SimClient(
                         world,
-                        ledger,
+                        history,
                         new Profile(
                                 id, MqttVersion.V5, expirySeconds, Profile.NO_WILL, wishes, false));
         client.connect(node, false);
@@ -174,66 +192,57 @@ final class Simulation {
         return nodes.stream().filter(SimNode::isUp).allMatch(SimNode::isReady);
     }
 
-    /** Starts a node again. */
-    void boot(SimNode node) {
-        chaos.boot(node);
-    }
-
-    SharedMaps maps() {
-        return maps;
-    }
-
     private void runAll(int seconds) {
-        nodes.forEach(chaos::boot);
-        membership.start();
+        nodes.forEach(SimNode::start);
         if (!passUntil(START_MILLIS_MAX, this::allReady)) {
-            world.bad("liveness: the cluster is not founded: " + states());
+            world.violation("liveness: the cluster is not founded: " + states());
             return;
         }
         // Who listens for good is there before anything is disturbed.
-        if (!passUntil(START_MILLIS_MAX, crowd::areDurableSubscribed)) {
-            world.bad("liveness: clients can't subscribe");
+        if (!passUntil(START_MILLIS_MAX, driver::areDurableSubscribed)) {
+            world.violation("liveness: clients can't subscribe");
             return;
         }
-        crowd.start(seconds * 1_000);
+        driver.start(seconds * 1_000);
         pass(500);
-        chaos.start();
+        faults.start();
         pass(seconds * 1_000L);
-        chaos.stop();
-        Log.say(world, "healed");
+        faults.stop();
+        world.log("healed");
         pass(2_000);
-        crowd.rest();
+        driver.rest();
         if (!passUntil(SETTLE_MILLIS_MAX, this::allServed)) {
-            world.bad("liveness: not all is served after a heal: " + states());
+            world.violation("liveness: not all is served after a heal: " + states());
         }
         pass(REST_MILLIS);
-        promises.checkConnected();
-        crowd.partForAWhile();
+        checks.checkConnected();
+        driver.partForAWhile();
         pass(REST_MILLIS);
         if (!passUntil(SETTLE_MILLIS_MAX, this::allServed)) {
-            world.bad("liveness: not all are back after a while: " + states());
+            world.violation("liveness: not all are back after a while: " + states());
         }
-        crowd.settle();
+        driver.settle();
         pass(REST_MILLIS);
         if (!allServed()) {
-            world.bad("liveness: not all stays served after a heal: " + states());
+            world.violation("liveness: not all stays served after a heal: " + states());
         }
-        List<SimClient> witnesses = crowd.witnesses();
+        List<SimClient> witnesses = driver.witnesses();
         if (streams != null) {
             streams.connectFreshReaders(nodes);
         }
         pass(REST_MILLIS);
-        promises.checkAtEnd(witnesses);
+        checks.checkAtEnd(witnesses);
         if (streams != null) {
             streams.checkAtEnd();
         }
         for (SimNode node : nodes) {
             if (!passUntil(
-                    REST_MILLIS, () -> node.running().serving.dispatcher.unansweredBytes() == 0)) {
-                world.bad(node + " waits for answers that do not come");
+                    REST_MILLIS,
+                    () -> node.metrics().value(Metric.FORWARD_UNANSWERED_BYTES) == 0)) {
+                world.violation(node + " waits for answers that do not come");
             }
             if (node.failures() > 0) {
-                world.bad(
+                world.violation(
                         node
                                 + " had "
                                 + node.failures()
@@ -243,11 +252,11 @@ final class Simulation {
     }
 
     boolean allReady() {
-        return nodes.stream().allMatch(SimNode::isReady) && membership.isComplete();
+        return nodes.stream().allMatch(SimNode::isReady) && cluster.membership().isComplete();
     }
 
     private boolean allServed() {
-        return allReady() && crowd.isServed();
+        return allReady() && driver.isServed();
     }
 
     private List<String> states() {
@@ -255,12 +264,12 @@ final class Simulation {
         for (SimNode node : nodes) {
             states.add(node + (node.isReady() ? " ready" : " " + node.obstacle()));
         }
-        states.addAll(crowd.waits());
+        states.addAll(driver.waits());
         return states;
     }
 
     void pass(long millis) {
-        passUntil(millis, () -> false);
+        world.pass(millis);
     }
 
     interface Condition {
@@ -269,30 +278,20 @@ final class Simulation {
 
     boolean passUntil(long millisMax, Condition condition) {
         for (long end = world.now() + millisMax; world.now() < end; ) {
-            if (world.now() % 50 == 0 && condition.holds()) {
+            if (condition.holds()) {
                 return true;
             }
-            step();
+            world.pass(Math.min(POLL_MILLIS, end - world.now()));
         }
         return condition.holds();
     }
 
-    private void step() {
-        world.runDue();
-        net.run();
-        nodes.forEach(SimNode::run);
-        world.conns.removeIf(conn -> !conn.pump());
-        if (world.now() % 10 == 0) {
-            look();
-        }
-        world.tick(1);
-    }
-
     private void look() {
-        boolean allRun = nodes.stream().noneMatch(SimNode::isPaused);
-        chaos.look(allReady());
-        world.steady(allRun && net.isWhole() && membership.isComplete());
-        world.quiet(allRun && chaos.isQuiet() && (chaos.isHarmless() || allReady()));
-        promises.checkNow();
+        world.in(10, this::look);
+        boolean allRun = nodes.stream().allMatch(node -> node.isUp() && !node.isPaused());
+        faults.look(allReady());
+        world.steady(allRun && network().isWhole() && cluster.membership().isComplete());
+        world.quiet(allRun && faults.isQuiet() && (faults.isHarmless() || allReady()));
+        checks.checkNow();
     }
 }

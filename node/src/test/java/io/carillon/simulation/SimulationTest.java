@@ -2,11 +2,16 @@ package io.carillon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.carillon.simulation.Chaos.Strength;
+import io.carillon.simulation.RandomFaults.Strength;
 import io.carillon.testing.Seeds;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -67,11 +72,38 @@ class SimulationTest {
     }
 
     @Test
-    void aSeedRepeatsARun() {
+    void aSeedRepeatsARunOnAnotherThreadAndInAnotherJvm() throws IOException {
         long seed = Seeds.one(21);
-        assertEquals(
-                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL, true),
-                Simulation.run(seed, GENTLE_SECONDS, Strength.ALL, true));
+        Process other =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Xmx256m",
+                                "-XX:ActiveProcessorCount=1",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                SimulationTest.class.getName(),
+                                Long.toString(seed))
+                        .redirectErrorStream(true)
+                        .start();
+        try (BufferedReader output = other.inputReader()) {
+            CompletableFuture<String> concurrent =
+                    CompletableFuture.supplyAsync(() -> repeat(seed));
+            String expected = repeat(seed);
+            assertEquals(expected, concurrent.join());
+            assertEquals(expected, output.lines().toList().getLast());
+        } finally {
+            other.destroyForcibly();
+        }
+    }
+
+    /** The other JVM. */
+    static void main(String[] seeds) {
+        Stream.of(seeds).forEach(seed -> System.out.println(repeat(Long.parseLong(seed))));
+    }
+
+    private static String repeat(long seed) {
+        return Simulation.run(seed, SECONDS, Strength.ALL, true).toString();
     }
 
     @Test

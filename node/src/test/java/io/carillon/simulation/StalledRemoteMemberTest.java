@@ -3,10 +3,6 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.shard.api.DeclaredQueues;
-import io.carillon.shard.api.DelaySettings;
-import io.carillon.shard.api.ShardFeatures;
-import io.carillon.shard.api.SharedSettings;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,13 +12,7 @@ class StalledRemoteMemberTest {
     @Test
     void aHealthyMemberGetsNearlyEverything() {
         Simulation simulation = new Simulation(1, Simulation.NODES);
-        simulation.world().features =
-                new ShardFeatures(
-                        DelaySettings.OFF,
-                        () -> false,
-                        false,
-                        new SharedSettings(4, 0),
-                        DeclaredQueues.of());
+        simulation.set("mqtt.shared.maxBacklog", "4");
         simulation.found();
         List<SimClient> members =
                 IntStream.range(0, 3)
@@ -41,7 +31,7 @@ class StalledRemoteMemberTest {
                 10_000,
                 () -> publisher.isIn() && members.stream().allMatch(SimClient::isSubscribed));
         for (int i = 0; i < 200; i++) {
-            publisher.publish("t", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+            publisher.publish("t", QoS.AT_LEAST_ONCE, PublishHistory.Kind.PASS);
             simulation.pass(10);
         }
         int received = members.getFirst().book.got.size();

@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ final class SteadyLoad {
                         .toList();
         return new SimClient(
                 simulation.world(),
-                simulation.ledger(),
+                simulation.history(),
                 new Profile(id, MqttVersion.V5, expirySeconds, Profile.NO_WILL, wishes, false));
     }
 
@@ -69,14 +70,14 @@ final class SteadyLoad {
         Map<String, Long> last = new HashMap<>();
         publishers.forEach(each -> last.put(each.profile.id(), sinceMillis));
         long longest = 0;
-        List<Ledger.Sent> accepted =
-                simulation.ledger().sent.stream()
+        List<PublishHistory.Sent> accepted =
+                simulation.history().sent.stream()
                         .filter(each -> each.acceptedMillis >= sinceMillis)
                         .sorted(
                                 (one, other) ->
                                         Long.compare(one.acceptedMillis, other.acceptedMillis))
                         .toList();
-        for (Ledger.Sent each : accepted) {
+        for (PublishHistory.Sent each : accepted) {
             long before = last.getOrDefault(each.publisher, sinceMillis);
             longest = Math.max(longest, each.acceptedMillis - before);
             last.put(each.publisher, each.acceptedMillis);
@@ -101,16 +102,25 @@ final class SteadyLoad {
             publishers.stream()
                     .filter(SimClient::mayPublish)
                     .forEach(
-                            each -> each.publish("t/" + each, QoS.AT_LEAST_ONCE, Ledger.Kind.PASS));
+                            each ->
+                                    each.publish(
+                                            "t/" + each,
+                                            QoS.AT_LEAST_ONCE,
+                                            PublishHistory.Kind.PASS));
         }
     }
 
     private void connect(SimClient client, int number) {
-        List<SimNode> open = simulation.nodes().stream().filter(SimNode::takesClients).toList();
+        List<SimNode> open = simulation.nodes().stream().filter(SteadyLoad::takesClients).toList();
         int place =
                 connects.merge(client, 1, Integer::sum) == 1
                         ? number
                         : simulation.world().upTo(open.size());
         client.connect(open.get(place % open.size()), false);
+    }
+
+    /** A load balancer is told that a node stops, and notices late that it is not ready. */
+    static boolean takesClients(SimNode node) {
+        return !node.isStopping() && node.wasReadyWithin(Simulation.NOTICE_MILLIS);
     }
 }

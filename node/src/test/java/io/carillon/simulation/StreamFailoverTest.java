@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.connector.ConnectorKind;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.Shards;
-import io.carillon.shard.api.ShardFeatures;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
 import io.carillon.stream.PartitionStats;
-import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
-import io.carillon.stream.StreamSpec;
 import io.carillon.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,13 +52,12 @@ class StreamFailoverTest {
     @MethodSource("seeds")
     void everyAcknowledgedMessageIsStoredOnceAndInOrder(long seed) {
         simulation = new Simulation(seed, Simulation.NODES);
-        simulation.world().features =
-                ShardFeatures.NONE.withStreams(StreamCatalog.of(spec(1 << 20)));
         simulation.found();
+        declare(1 << 20);
         for (int i = 0; i < 4; i++) {
             publishers.add(simulation.connect(anyNode(), "p" + i, true));
         }
-        Chaos faults = simulation.faults();
+        RandomFaults faults = simulation.faults();
         faults.start();
         for (int step = 0; step < 200; step++) {
             proceed();
@@ -72,14 +71,14 @@ class StreamFailoverTest {
                                                     + "/"
                                                     + simulation.world().upTo(3),
                                             QoS.EXACTLY_ONCE,
-                                            Ledger.Kind.PASS));
+                                            PublishHistory.Kind.PASS));
             simulation.pass(50);
         }
         faults.stop();
         simulation.await("the cluster heals", 60_000, () -> proceed() && simulation.allReady());
         List<Integer> accepted =
-                simulation.ledger().sent.stream()
-                        .filter(Ledger.Sent::isAccepted)
+                simulation.history().sent.stream()
+                        .filter(PublishHistory.Sent::isAccepted)
                         .map(each -> each.number)
                         .toList();
         assertFalse(accepted.isEmpty());
@@ -103,14 +102,7 @@ class StreamFailoverTest {
 
     private void trimAndErase() {
         long half = bytes() / 2;
-        simulation
-                .nodes()
-                .forEach(
-                        node ->
-                                shards(node)
-                                        .features()
-                                        .streams()
-                                        .replace(List.of(spec(half)), Map.of()));
+        declare(half);
         simulation.await("the stream is trimmed", 40_000, () -> Math.abs(bytes() - half) < 100);
         var erased = shards(anyNode()).streams().erase(ID, ALL.filter(), false);
         simulation.await("it is erased", 10_000, erased::isDone);
@@ -123,7 +115,7 @@ class StreamFailoverTest {
      */
     private boolean proceed() {
         SimNode node = anyNode();
-        long now = simulation.world().clock.millis();
+        long now = simulation.world().clock().millis();
         if (node.isUp() && (page.isDone() || now > giveUpMillis)) {
             if (!page.cancel(false)) {
                 followed.addAll(page.join().entries());
@@ -145,8 +137,19 @@ class StreamFailoverTest {
                 .sum();
     }
 
-    private static StreamSpec spec(long bytesMax) {
-        return new StreamSpec(ID, "dev/#", 0, bytesMax, 0);
+    private void declare(long bytesMax) {
+        simulation.finish(
+                new SimOperator(anyNode())
+                        .define(
+                                ConnectorKind.STREAM,
+                                ID.name(),
+                                Map.of(
+                                        "filter",
+                                        "dev/#",
+                                        "partitions",
+                                        ID.partitions(),
+                                        "maxBytes",
+                                        bytesMax)));
     }
 
     private static int number(StreamEntry entry) {
@@ -154,7 +157,7 @@ class StreamFailoverTest {
     }
 
     private static Shards shards(SimNode node) {
-        return node.running().serving.shards;
+        return node.core().shards();
     }
 
     private SimNode anyNode() {

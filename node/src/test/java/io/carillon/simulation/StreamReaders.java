@@ -6,9 +6,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
-import io.carillon.stream.StreamCatalog;
-import io.carillon.stream.StreamId;
-import io.carillon.stream.StreamSpec;
+import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,24 +21,18 @@ import java.util.Set;
 final class StreamReaders {
     private static final int MISSING_MAX = 3;
 
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final List<Reader> readers = new ArrayList<>();
 
     /** Declares the streams for the nodes that start from now on. */
-    StreamReaders(World world, Ledger ledger) {
-        this.world = world;
-        this.ledger = ledger;
-        world.features =
-                world.features.withStreams(
-                        StreamCatalog.of(
-                                new StreamSpec(
-                                        new StreamId("all", 0, NodeSettings.SHARDS + 2),
-                                        "#",
-                                        0,
-                                        1 << 30,
-                                        0),
-                                new StreamSpec(new StreamId("some", 0, 2), "t/+", 0, 1 << 30, 0)));
+    StreamReaders(Simulation simulation) {
+        this.world = simulation.world();
+        this.history = simulation.history();
+        simulation.set("streams.all.filter", "#");
+        simulation.set("streams.all.partitions", String.valueOf(Testbed.SHARDS + 2));
+        simulation.set("streams.some.filter", "t/+");
+        simulation.set("streams.some.partitions", "2");
     }
 
     /** They come and go like any other client. */
@@ -62,7 +54,7 @@ final class StreamReaders {
         SimClient client =
                 new SimClient(
                         world,
-                        ledger,
+                        history,
                         new Profile(
                                 reader.id, version, expirySeconds, Profile.NO_WILL, wishes, false));
         client.application = reader::receive;
@@ -81,7 +73,7 @@ final class StreamReaders {
         private final String id;
         private final Profile.Wish topics;
         private final Set<String> payloads = new HashSet<>();
-        private final Map<String, List<Ledger.Sent>> byTopic = new HashMap<>();
+        private final Map<String, List<PublishHistory.Sent>> byTopic = new HashMap<>();
 
         Reader(String id, Profile.Wish topics) {
             this.id = id;
@@ -91,7 +83,7 @@ final class StreamReaders {
         void receive(Publish publish) {
             String topic = publish.message().topic().name();
             String payload = new String(publish.message().payload(), UTF_8);
-            Log.say(world, id + " reads " + topic + " " + payload);
+            world.log(id + " reads " + topic + " " + payload);
             if (!topics.matches(topic)) {
                 report("did not ask for " + topic);
             } else if (payload.isEmpty()) {
@@ -101,12 +93,12 @@ final class StreamReaders {
             if (!isNew && publish.qos() != QoS.AT_LEAST_ONCE) {
                 report("got twice at " + publish.qos() + ": " + topic + " " + payload);
             } else if (isNew && !topic.startsWith("w/")) {
-                checkOrder(ledger.sent.get(Integer.parseInt(payload)));
+                checkOrder(history.sent.get(Integer.parseInt(payload)));
             }
         }
 
-        private void checkOrder(Ledger.Sent message) {
-            List<Ledger.Sent> before =
+        private void checkOrder(PublishHistory.Sent message) {
+            List<PublishHistory.Sent> before =
                     byTopic.computeIfAbsent(message.topic, _ -> new ArrayList<>());
             before.stream()
                     .filter(other -> precedes(message, other))
@@ -115,7 +107,7 @@ final class StreamReaders {
             before.add(message);
         }
 
-        private static boolean precedes(Ledger.Sent one, Ledger.Sent other) {
+        private static boolean precedes(PublishHistory.Sent one, PublishHistory.Sent other) {
             return (one.isAccepted() && one.isOverBefore(other))
                     || (one.number < other.number
                             && one.publisher.equals(other.publisher)
@@ -124,15 +116,18 @@ final class StreamReaders {
         }
 
         void checkComplete() {
-            ledger.sent.stream()
-                    .filter(message -> message.isAccepted() && message.kind != Ledger.Kind.CLEAR)
+            history.sent.stream()
+                    .filter(
+                            message ->
+                                    message.isAccepted()
+                                            && message.kind != PublishHistory.Kind.CLEAR)
                     .filter(
                             message ->
                                     topics.matches(message.topic)
                                             && !payloads.contains(String.valueOf(message.number)))
                     .limit(MISSING_MAX)
                     .forEach(message -> report("did not get " + message));
-            ledger.wills.forEach(
+            history.wills.forEach(
                     (name, will) -> {
                         if (will.fate == LastWill.Fate.DUE
                                 && topics.matches("w/will")
@@ -143,7 +138,7 @@ final class StreamReaders {
         }
 
         private void report(String violation) {
-            world.bad("stream: " + id + " " + violation);
+            world.violation("stream: " + id + " " + violation);
         }
     }
 }

@@ -24,8 +24,8 @@ final class Subscriptions {
     private static final int PACKET_IDS = 5_000;
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final Profile profile;
     private final List<Entry> entries = new ArrayList<>();
     private final List<Period> periods = new ArrayList<>();
@@ -70,7 +70,7 @@ final class Subscriptions {
             this.askedMillis = askedMillis;
         }
 
-        boolean owes(Ledger.Sent message) {
+        boolean owes(PublishHistory.Sent message) {
             return promises
                     && message.number >= from
                     && wish.matches(message.topic)
@@ -78,21 +78,21 @@ final class Subscriptions {
                             || message.isAccepted() && message.acceptedMillis < unsubscribedMillis);
         }
 
-        boolean allows(Ledger.Sent message) {
+        boolean allows(PublishHistory.Sent message) {
             return wish.matches(message.topic)
                     && message.sentMillis <= overMillis
                     && !(isOnce(message) && message.acceptedMillis < askedMillis);
         }
 
         /** A second copy, or what another member gave back, may come to who asks after it. */
-        private boolean isOnce(Ledger.Sent message) {
+        private boolean isOnce(PublishHistory.Sent message) {
             return message.isAccepted() && message.qos == QoS.EXACTLY_ONCE && !wish.isShared();
         }
     }
 
-    Subscriptions(World world, Ledger ledger, Profile profile) {
+    Subscriptions(CheckedWorld world, PublishHistory history, Profile profile) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.profile = profile;
         profile.wishes().forEach(wish -> entries.add(new Entry(wish, entries.size() + 1)));
     }
@@ -113,12 +113,12 @@ final class Subscriptions {
     }
 
     /** True if the message must come, or, of a shared subscription, come to one of the group. */
-    boolean owe(Ledger.Sent message) {
+    boolean owe(PublishHistory.Sent message) {
         return periods.stream().anyMatch(period -> period.owes(message));
     }
 
     /** False if the message has no business here: it was over before, or sent afterwards. */
-    boolean allow(Ledger.Sent message) {
+    boolean allow(PublishHistory.Sent message) {
         return periods.stream().anyMatch(period -> period.allows(message));
     }
 
@@ -213,7 +213,7 @@ final class Subscriptions {
         entry.subscribedMillis = world.now();
         Period period = entry.period;
         if (period != null) {
-            period.from = Math.min(period.from, ledger.sent.size());
+            period.from = Math.min(period.from, history.sent.size());
         }
         return entry.wish;
     }
@@ -221,7 +221,7 @@ final class Subscriptions {
     void unsubscribed(int packetId) {
         Entry entry = asked.remove(packetId);
         if (entry == null) {
-            world.bad(profile.id() + " gets an UNSUBACK that it did not ask for");
+            world.violation(profile.id() + " gets an UNSUBACK that it did not ask for");
             return;
         }
         entry.settled = true;

@@ -48,6 +48,8 @@ public interface Environment {
 
     long heapBytes();
 
+    long usedHeapBytes();
+
     /** The memory of one of so many event loops. */
     LoopMemory loopMemory(int loops);
 

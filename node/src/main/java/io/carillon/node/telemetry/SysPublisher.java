@@ -50,10 +50,12 @@ public final class SysPublisher implements RetainedSource {
     /** Publishes now and at each interval; closing the result ends it. */
     public AutoCloseable start(
             BrokerMetrics metrics,
+            LongSupplier usedHeapBytes,
             ShardRouter router,
             ScheduledExecutorService timer,
             long intervalMillis) {
-        SysTopics topics = new SysTopics(metrics, Version.TEXT, monotonicMillis.getAsLong());
+        SysTopics topics =
+                new SysTopics(metrics, usedHeapBytes, Version.TEXT, monotonicMillis.getAsLong());
         ScheduledFuture<?> ticks =
                 timer.scheduleAtFixedRate(
                         () -> publish(topics, router), 0, intervalMillis, TimeUnit.MILLISECONDS);

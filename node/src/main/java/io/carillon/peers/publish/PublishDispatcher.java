@@ -397,7 +397,7 @@ public final class PublishDispatcher implements ShardDelivery {
             Publication publication = delivery.publication();
             dropped.increment();
             String topic = publication.message().topic().name();
-            long now = System.currentTimeMillis();
+            long now = shards.clock().millis();
             lost.computeIfAbsent(delivery.stream().shard(), _ -> new DropHistory())
                     .add(topic, publication.qos(), DropRecord.Reason.NO_LEADER, now);
         }

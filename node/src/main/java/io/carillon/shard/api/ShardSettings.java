@@ -21,6 +21,7 @@ import java.util.Map;
  * @param memoryBytesMax messages that are in memory: read ahead for clients, read for several of
  *     them, or waiting for room on the disk, each
  * @param sessions what durable sessions may take
+ * @param pageBytesMax the memory for the pages of all stream readers of a node
  */
 public record ShardSettings(
         QueueLimits queue,
@@ -33,7 +34,8 @@ public record ShardSettings(
         InternalQueues ownQueues,
         long memoryBytesMax,
         SessionLimits sessions,
-        ShardFeatures features) {
+        ShardFeatures features,
+        long pageBytesMax) {
     /** Without opt-in features. */
     public ShardSettings(
             QueueLimits queue,
@@ -57,7 +59,8 @@ public record ShardSettings(
                 ownQueues,
                 memoryBytesMax,
                 sessions,
-                ShardFeatures.NONE);
+                ShardFeatures.NONE,
+                Long.MAX_VALUE);
     }
 
     /** The same limits for all clients. */
@@ -139,7 +142,24 @@ public record ShardSettings(
                 ownQueues,
                 memoryBytesMax,
                 sessions,
-                enabled);
+                enabled,
+                pageBytesMax);
+    }
+
+    public ShardSettings withMemory(long perShard, long forPages) {
+        return new ShardSettings(
+                queue,
+                qos0WhileOffline,
+                subscriptionsMax,
+                retainedMessagesMax,
+                retainedBytesMax,
+                waitingMax,
+                reattachMillis,
+                ownQueues,
+                perShard,
+                sessions,
+                features,
+                forPages);
     }
 
     /** Whether a message's publisher must be known beyond routing. */

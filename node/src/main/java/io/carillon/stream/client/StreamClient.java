@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamClient implements StreamStore {
 
     /** A cap, because a node of a large cluster hosts only some shards. */
-    public static final long PAGES_BYTES_MAX =
-            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 16);
+    public static final long PAGES_BYTES_MAX = 256 << 20;
 
     private final Loop loop;
     private final StreamCatalog catalog;

@@ -1,10 +1,11 @@
 package io.carillon.admin.message;
 
+import io.carillon.admission.Admission;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.auth.Identity;
-import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.PublishRate;
+import io.carillon.node.Core;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 public final class NonBlockingPublishing {
     private final Publishing publishing;
 
-    public NonBlockingPublishing(Broker broker) {
+    public NonBlockingPublishing(Core core, Admission admission) {
         publishing =
                 new Publishing(
-                        broker.topics(),
-                        broker.router(),
-                        broker.admission(),
+                        core.trie(),
+                        core.messages(),
+                        admission,
                         PublishRate.UNLIMITED,
-                        broker.clock());
+                        core.time());
     }
 
     public void publish(

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.carillon.admin.message.NonBlockingPublishing;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.auth.Identity;
-import io.carillon.simulation.Serving;
+import io.carillon.node.Core;
 import java.util.Set;
 
 /** The publish call that HTTP and gRPC share, without their transports. */
@@ -17,7 +17,7 @@ record ApiSource(Fixture fixture) implements Source {
 
     @Override
     public Outgoing emit(int number) {
-        Serving node = fixture.nodes.node(fixture.home);
+        Core node = fixture.nodes.node(fixture.home);
         Outgoing message = new Outgoing();
         PublishRequest request =
                 PublishRequest.newBuilder()
@@ -30,9 +30,16 @@ record ApiSource(Fixture fixture) implements Source {
                         .build();
         Identity user =
                 fixture.cell.entry() == Entry.API_TOKEN
-                        ? Identity.absent("$token/ci", Fixture.PUBLISHER, Set.of())
+                        ? fixture.finish(
+                                node.access()
+                                        .stored()
+                                        .lookUp(
+                                                Identity.absent(
+                                                        "$token/ci", Fixture.PUBLISHER, Set.of())))
                         : null;
-        new NonBlockingPublishing(node.broker)
+        new NonBlockingPublishing(
+                        node,
+                        fixture.nodes.machine(fixture.home).clients().connections().admission())
                 .publish(
                         request,
                         user,

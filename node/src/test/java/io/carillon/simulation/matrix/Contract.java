@@ -13,6 +13,7 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.QueueExit;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.QueueKind;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -171,7 +172,10 @@ final class Contract {
         String author =
                 property(message, Provenance.USER) + " " + property(message, Provenance.CLIENT_ID);
         assertTrue(author.matches(entry.author()), message + " claims to be from " + author);
-        assertEquals("1970-01-01T00:00:00.000Z", property(message, Provenance.TIME));
+        Instant time = Instant.parse(property(message, Provenance.TIME));
+        assertTrue(
+                !time.isBefore(fixture.started) && time.toEpochMilli() <= fixture.now(),
+                message + " claims to be from " + time);
     }
 
     private static String property(Message message, String name) {
@@ -245,10 +249,10 @@ final class Contract {
         long counted =
                 fixture.counter(
                                 node ->
-                                        node.shards.metrics().queueFull.sum()
-                                                + node.shards.metrics().sinkFull.sum()
-                                                + node.shards.metrics().jobsRejected.sum()
-                                                + node.shards.metrics().refused.sum())
+                                        node.shards().metrics().queueFull.sum()
+                                                + node.shards().metrics().sinkFull.sum()
+                                                + node.shards().metrics().jobsRejected.sum()
+                                                + node.shards().metrics().refused.sum())
                         + netCount(NetCount.DROPPED_QUEUE_FULL)
                         + netCount(NetCount.DROPPED_NOT_ALLOWED);
         if (cell.isFull() && isStorageHealthy() && entry.hasPublisher() && !cell.usesReserve()) {
@@ -278,7 +282,7 @@ final class Contract {
     private void checkCounters() {
         long left = 0;
         for (QueueExit exit : QueueExit.values()) {
-            long count = fixture.counter(node -> node.shards.metrics().queues.left(exit).sum());
+            long count = fixture.counter(node -> node.shards().metrics().queues.left(exit).sum());
             left += count;
             if (exit != QueueExit.DELIVERED
                     && exit != QueueExit.MOVED
@@ -288,13 +292,13 @@ final class Contract {
         }
         if (!condition.interrupts()) { // a killed node has counted changes that it did not commit
             assertEquals(
-                    fixture.counter(node -> node.shards.metrics().queues.entered.sum()),
+                    fixture.counter(node -> node.shards().metrics().queues.entered.sum()),
                     left,
                     "messages that left the queues");
         }
     }
 
     private long netCount(NetCount count) {
-        return fixture.counter(node -> node.broker.deliveryLoops().count(count));
+        return fixture.counter(node -> node.deliveryLoops().count(count));
     }
 }

@@ -1,14 +1,18 @@
 package io.carillon.simulation.matrix;
 
+import io.carillon.auth.acl.RuleSpec;
+import io.carillon.auth.stored.StoredUser;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.node.Core;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ShardMetrics;
-import io.carillon.simulation.Serving;
 import io.carillon.simulation.Testbed;
+import io.carillon.simulation.world.SimOperator;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +46,7 @@ final class Fixture {
 
     final Cell cell;
     final Testbed nodes;
-    final SwitchableAcl acl = new SwitchableAcl();
+    final Instant started;
 
     /** The receiver's shard. */
     final int shard;
@@ -63,13 +67,19 @@ final class Fixture {
     boolean presence;
 
     private final List<Runnable> actors = new ArrayList<>();
-    private final List<Serving> crashed = new ArrayList<>();
+    private final List<Core> crashed = new ArrayList<>();
     private final ManualLoop timers = new ManualLoop("clients");
     private int lastId;
 
     Fixture(Cell cell, long seed) {
         this.cell = cell;
-        nodes = Testbed.start(seed, CellSettings.of(cell, acl, () -> presence));
+        nodes =
+                new Testbed(
+                        seed,
+                        cell.clustered(),
+                        CellSettings.of(cell),
+                        node -> node.tune(new CellTuning(cell, () -> presence)));
+        started = nodes.clock().instant();
         shard = CellSettings.receiverShard(cell.receiver());
         awaitReady();
         home = (nodes.leaderOf(shard) + 1) % nodes.size();
@@ -134,10 +144,34 @@ final class Fixture {
         return messages;
     }
 
+    /** Takes the topics under test from a user. */
+    void deny(String user) {
+        // Once there is any rule, reading a stream needs one.
+        finish(
+                nodes.operator()
+                        .putGlobalRules(
+                                List.of(
+                                        SimOperator.rule(
+                                                true, "subscribe", List.of("$stream/#")))));
+        List<String> topics =
+                List.of("data/#", "spBv1.0/#", "$sparkplug/#", "$SYS/presence/#", "$stream/#");
+        setRules(user, List.of(SimOperator.rule(false, "all", topics)));
+    }
+
+    void setRules(String user, List<RuleSpec> rules) {
+        finish(nodes.operator().putUser(user, StoredUser.EMPTY.withRules(rules)));
+        run(200); // each node reads the changed user again
+    }
+
+    <T> T finish(CompletableFuture<T> call) {
+        await("the call completes", call::isDone);
+        return call.join();
+    }
+
     /** Null during an election. */
     @Nullable Shards leader(int ofShard) {
         int node = nodes.leaderOf(ofShard);
-        return node < 0 ? null : nodes.node(node).shards;
+        return node < 0 ? null : nodes.node(node).shards();
     }
 
     /** Calls a shard's leader, and retries after a failure as an operator would. */
@@ -153,16 +187,16 @@ final class Fixture {
         }
     }
 
-    Stream<Serving> running() {
+    Stream<Core> running() {
         return IntStream.range(0, nodes.size()).mapToObj(nodes::node).filter(Objects::nonNull);
     }
 
     long gauge(ToLongFunction<ShardMetrics> metric) {
-        return running().map(node -> node.shards.metrics()).mapToLong(metric).sum();
+        return running().map(node -> node.shards().metrics()).mapToLong(metric).sum();
     }
 
     /** The sum over all nodes, including their earlier starts. */
-    long counter(ToLongFunction<Serving> metric) {
+    long counter(ToLongFunction<Core> metric) {
         return Stream.concat(running(), crashed.stream()).mapToLong(metric).sum();
     }
 

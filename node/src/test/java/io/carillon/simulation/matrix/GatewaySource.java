@@ -1,9 +1,7 @@
 package io.carillon.simulation.matrix;
 
 import io.carillon.address.AddressGroups;
-import io.carillon.auth.BanCheck;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
 import io.carillon.net.sn.SnSettings;
@@ -13,7 +11,9 @@ import io.carillon.net.sn.codec.SnDecoder;
 import io.carillon.net.sn.codec.SnEncoder;
 import io.carillon.net.sn.codec.SnPacket;
 import io.carillon.net.sn.codec.SnTopic;
-import io.carillon.simulation.Serving;
+import io.carillon.node.Core;
+import io.carillon.testing.HeapAllocator;
+import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DatagramPacket;
 import java.net.InetAddress;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** An MQTT-SN client of the real gateway, over a channel in memory. */
 final class GatewaySource implements Source {
@@ -30,7 +31,7 @@ final class GatewaySource implements Source {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
     private final Fixture fixture;
-    private final Serving node;
+    private final Core node;
     private final EmbeddedChannel socket;
     private final List<Outgoing> messages = new ArrayList<>();
     private boolean connected;
@@ -38,12 +39,12 @@ final class GatewaySource implements Source {
     GatewaySource(Fixture fixture) {
         this.fixture = fixture;
         node = fixture.nodes.node(fixture.home);
-        socket = node.newChannel();
+        socket = new DatagramSocket(node.ioLoops().all().getFirst());
     }
 
     @Override
     public void prepare(Destination destination) {
-        node.later(() -> socket.pipeline().addLast(gateway()).fireChannelActive());
+        socket.eventLoop().execute(() -> socket.pipeline().addLast(gateway()).fireChannelActive());
         send(
                 new SnPacket.Connect(
                         false, true, 1, 600, fixture.id(Fixture.PUBLISHER, fixture.homeShard)));
@@ -77,17 +78,15 @@ final class GatewaySource implements Source {
                         true,
                         0,
                         false);
-        ListenerInfo listener =
-                new ListenerInfo(
-                        "sn", ListenerInfo.Transport.UDP, ListenerInfo.ClientCertificates.NONE);
+
         return new SnGateway(
                 "sn",
                 settings,
                 new SnCounts(),
-                node.broker.deliveryLoops(),
-                node.connections.newConnection(listener),
-                BanCheck.NONE,
-                node.broker.clock());
+                node.deliveryLoops(),
+                fixture.nodes.machine(fixture.home).clients().newConnection("sn"),
+                node.bans(),
+                node.time());
     }
 
     @Override
@@ -105,13 +104,14 @@ final class GatewaySource implements Source {
     }
 
     private void send(SnPacket packet) {
-        node.later(
-                () ->
-                        socket.writeInbound(
-                                new DatagramPacket(
-                                        SnEncoder.encode(packet, socket.alloc()),
-                                        ADDRESS,
-                                        ADDRESS)));
+        socket.eventLoop()
+                .execute(
+                        () ->
+                                socket.writeInbound(
+                                        new DatagramPacket(
+                                                SnEncoder.encode(packet, socket.alloc()),
+                                                ADDRESS,
+                                                ADDRESS)));
     }
 
     private void poll() {
@@ -137,6 +137,21 @@ final class GatewaySource implements Source {
                     messages.get(ack.msgId() - 1).accept();
             case SnPacket.Puback ack -> messages.get(ack.msgId() - 1).reject(ack.code(), null);
             default -> throw new AssertionError("the gateway sent " + packet);
+        }
+    }
+
+    /** A channel in memory on an event loop of the node. */
+    private static final class DatagramSocket extends EmbeddedChannel {
+        private final @Nullable EventLoop loop;
+
+        DatagramSocket(EventLoop loop) {
+            this.loop = loop;
+            config().setAllocator(HeapAllocator.UNTRACKED);
+        }
+
+        @Override
+        public EventLoop eventLoop() {
+            return loop == null ? super.eventLoop() : loop; // null during construction
         }
     }
 }

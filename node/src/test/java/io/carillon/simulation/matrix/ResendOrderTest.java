@@ -125,7 +125,7 @@ class ResendOrderTest {
     }
 
     private void allowGrowth(boolean allowed) {
-        fixture.running().forEach(node -> node.shards.diskSpace().allowGrowth(allowed));
+        fixture.running().forEach(node -> node.shards().diskSpace().allowGrowth(allowed));
     }
 
     private void awaitMessages(Destination destination, int count) {

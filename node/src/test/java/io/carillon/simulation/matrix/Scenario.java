@@ -61,10 +61,10 @@ final class Scenario {
         switch (condition) {
             case HEALTHY -> destination.drain();
             case DISK_FULL -> allowGrowth(false);
-            case PUBLISHER_DENIED -> fixture.acl.deny(Fixture.PUBLISHER);
+            case PUBLISHER_DENIED -> fixture.deny(Fixture.PUBLISHER);
             case READER_DENIED -> {
                 destination.goOffline();
-                fixture.acl.deny(Fixture.RECEIVER);
+                fixture.deny(Fixture.RECEIVER);
             }
             default -> {}
         }
@@ -73,13 +73,13 @@ final class Scenario {
     private void endCondition() {
         allowGrowth(true);
         if (condition == Condition.READER_DENIED) {
-            fixture.acl.allowAll();
+            fixture.setRules(Fixture.RECEIVER, List.of());
         }
         destination.drain();
     }
 
     private void allowGrowth(boolean allowed) {
-        fixture.running().forEach(node -> node.shards.diskSpace().allowGrowth(allowed));
+        fixture.running().forEach(node -> node.shards().diskSpace().allowGrowth(allowed));
     }
 
     private void publish() {

@@ -20,8 +20,8 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.node.Core;
 import io.carillon.shard.api.QueueKind;
-import io.carillon.simulation.Serving;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -105,7 +105,7 @@ final class ScriptedClient {
     }
 
     void poll() {
-        Serving running = fixture.nodes.node(node);
+        Core running = fixture.nodes.node(node);
         while (wire != null && wire.read() instanceof Packet packet) {
             fixture.trace(id, packet);
             if (relay == null || !relay.accept(packet)) {
@@ -115,14 +115,14 @@ final class ScriptedClient {
         if (relay != null) {
             relay.flush(this::handle, this::write);
         }
-        if (wire != null && !wire.isOpenTo(running)) {
+        if (wire != null && !wire.isOpen()) {
             close();
         }
         while (!stalled && !acknowledgements.isEmpty()) {
             wire.send(acknowledgements.remove());
         }
         if (wire == null && running != null && fixture.now() >= connectAtMillis) {
-            wire = new Wire(running, version, bridge);
+            wire = new Wire(fixture.nodes.machine(node), version, bridge);
             wire.send(connect());
             relay =
                     relayed
@@ -150,7 +150,7 @@ final class ScriptedClient {
                 !persistent,
                 0,
                 will,
-                null,
+                Wire.userOf(id),
                 null,
                 version.hasProperties() ? properties : ConnectProperties.DEFAULT);
     }

@@ -1,88 +1,71 @@
 package io.carillon.simulation.matrix;
 
+import io.carillon.auth.Access;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
-import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.mqtt.codec.MalformedPacket;
-import io.carillon.mqtt.codec.PacketDecoder;
-import io.carillon.mqtt.codec.PacketEncoder;
-import io.carillon.mqtt.codec.Side;
+import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.net.ConnectionHandler;
-import io.carillon.net.connection.ListenerInfo;
-import io.carillon.simulation.Serving;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
+import io.carillon.simulation.world.ClientCodec;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimSocket;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** An MQTT connection to a node's real connection handler, in bytes. */
-public final class Wire {
-    private static final ListenerInfo IN_PROCESS =
-            new ListenerInfo(
-                    "$bridge",
-                    ListenerInfo.Transport.IN_PROCESS,
-                    ListenerInfo.ClientCertificates.NONE);
+/** An MQTT connection whose packets the client polls. */
+public final class Wire implements SimSocket.Listener {
+    /** A bridge's user is its client ID, and it has no ACL. */
+    private static final Access BRIDGES =
+            new Access(
+                    (login, answer) ->
+                            answer.accept(
+                                    new AuthResult.Accepted(Identity.of(login.clientId(), login))),
+                    List.of(),
+                    Authorizer.ALLOW_ALL);
 
-    private final Serving node;
-    private final EmbeddedChannel channel;
-    private final PacketEncoder encoder;
-    private final PacketDecoder decoder;
-    private final ByteBuf incoming = Unpooled.buffer();
+    private final SimSocket socket;
+    private final ClientCodec codec;
+    private final Queue<Packet> incoming = new ArrayDeque<>();
+    private boolean open = true;
 
-    public Wire(Serving node, MqttVersion version, boolean bridge) {
-        this.node = node;
-        channel = node.newChannel();
-        encoder = new PacketEncoder(version, node.broker.clock(), Side.CLIENT);
-        encoder.peer(Integer.MAX_VALUE, true, 0);
-        decoder = new PacketDecoder(DecoderLimits.DEFAULT, node.broker.clock(), Side.CLIENT);
-        decoder.accepted(version, 0);
-        ConnectionHandler handler =
+    public Wire(SimNode node, MqttVersion version, boolean bridge) {
+        codec = new ClientCodec(version, node.core().time());
+        socket =
                 bridge
-                        ? node.connections
-                                .ofOwn(
-                                        node.broker.limits(),
-                                        DecoderLimits.DEFAULT,
-                                        SwitchableAcl.access(Authorizer.ALLOW_ALL))
-                                .newConnection(IN_PROCESS)
-                        : node.connections.newConnection(Serving.LISTENER);
-        node.later(() -> channel.pipeline().addLast(handler));
+                        ? node.connect(this, clients -> clients.bridgeConnections(BRIDGES).get())
+                        : node.connect(this);
     }
 
-    public boolean isOpenTo(@Nullable Serving running) {
-        return node.equals(running) && channel.isOpen();
+    /** A client's user is its ID up to the first hyphen. */
+    public static String userOf(String clientId) {
+        return clientId.split("-", 2)[0];
+    }
+
+    public boolean isOpen() {
+        return open;
     }
 
     public void send(Packet packet) {
-        ByteBuf bytes = Unpooled.buffer();
-        encoder.encode(packet, bytes);
-        node.later(
-                () -> {
-                    if (channel.isOpen()) {
-                        channel.writeInbound(bytes);
-                    }
-                });
+        socket.send(codec.encode(packet));
     }
 
     public @Nullable Packet read() {
-        incoming.discardSomeReadBytes();
-        for (ByteBuf bytes = channel.readOutbound();
-                bytes != null;
-                bytes = channel.readOutbound()) {
-            incoming.writeBytes(bytes);
-            bytes.release();
-        }
-        try {
-            return incoming.isReadable() ? decoder.decode(incoming) : null;
-        } catch (MalformedPacket e) {
-            throw new AssertionError("the broker sent a malformed packet", e);
-        }
+        return incoming.poll();
     }
 
     public void close() {
-        node.later(
-                () -> {
-                    var _ = channel.close();
-                });
+        socket.close();
+    }
+
+    @Override
+    public void received(byte[] bytes) {
+        codec.decode(bytes, incoming::add);
+    }
+
+    @Override
+    public void closed() {
+        open = false;
     }
 }

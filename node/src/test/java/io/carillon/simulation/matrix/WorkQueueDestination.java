@@ -61,7 +61,14 @@ final class WorkQueueDestination implements Destination {
                 "the work queue reports the expected status",
                 () ->
                         fixture.running()
-                                .flatMap(node -> node.shards.metrics().workQueues.values().stream())
+                                .flatMap(
+                                        node ->
+                                                node
+                                                        .shards()
+                                                        .metrics()
+                                                        .workQueues
+                                                        .values()
+                                                        .stream())
                                 .anyMatch(expected));
     }
 

@@ -53,7 +53,7 @@ final class SimReader {
 
     SimReader connect(int node) {
         unsent.clear();
-        wire = new Wire(bench.nodes.node(node), MqttVersion.V5, false);
+        wire = new Wire(bench.nodes.machine(node), MqttVersion.V5, false);
         ConnectProperties properties =
                 new ConnectProperties(
                         persistent ? 3_600 : 0,

@@ -21,9 +21,9 @@ final class StreamPositionTest {
         bench.publish(5);
         reader.connect(0).expect(5, 10);
         reader.disconnect();
-        bench.await(() -> bench.nodes.node(0).shards.metrics().sessionsEvicted.get() == 1);
+        bench.await(() -> bench.nodes.node(0).shards().metrics().sessionsEvicted.get() == 1);
         bench.publish(300);
-        assertEquals(5, bench.nodes.node(0).shards.metrics().queues.entered.sum());
+        assertEquals(5, bench.nodes.node(0).shards().metrics().queues.entered.sum());
         reader.connect(0).subscribe(ALL, "latest");
         reader.expect(10, 310);
     }

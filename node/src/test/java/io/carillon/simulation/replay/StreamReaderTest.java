@@ -12,8 +12,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.loop.NetCount;
+import io.carillon.node.Core;
 import io.carillon.shard.replay.StreamReaders;
-import io.carillon.simulation.Serving;
 import io.carillon.stream.PageMemory;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamPage;
@@ -132,7 +132,7 @@ final class StreamReaderTest {
         fast.subscribe(ALL, null);
         bench.publish(1_500);
         fast.expect(0, 1_500);
-        assertTrue(bench.nodes.node(0).shards.metrics().queues.entered.sum() <= 10);
+        assertTrue(bench.nodes.node(0).shards().metrics().queues.entered.sum() <= 10);
         reader.acknowledges = true;
         reader.expect(0, 1_500);
     }
@@ -157,7 +157,7 @@ final class StreamReaderTest {
 
     @Test
     void anOvertakenReaderIsReportedAndAnIdleOneIsNot() {
-        bench.declare(0, ReplayBench.stream(0, 20_000));
+        bench.declare(20_000);
         SimReader idle = bench.reader(false);
         idle.subscribe("$stream/s/d/silent", null);
         reader.acknowledges = false;
@@ -173,10 +173,10 @@ final class StreamReaderTest {
         bench.publish("d/silent");
         bench.await(() -> !idle.received.isEmpty());
         assertEquals(0, gaps(idle));
-        Serving node = bench.nodes.node(0);
+        Core node = bench.nodes.node(0);
         assertTrue(
-                node.shards.metrics().readersOvertaken.sum()
-                                + node.broker.deliveryLoops().count(NetCount.READERS_OVERTAKEN)
+                node.shards().metrics().readersOvertaken.sum()
+                                + node.deliveryLoops().count(NetCount.READERS_OVERTAKEN)
                         > 0);
     }
 
@@ -195,7 +195,7 @@ final class StreamReaderTest {
 
     @Test
     void withoutMemoryAStalledReaderKeepsNoPageAndOthersContinue() {
-        PageMemory memory = bench.nodes.node(0).shards.streams().pageMemory();
+        PageMemory memory = bench.nodes.node(0).shards().streams().pageMemory();
         Message large = Message.of(Topic.of("d/a"), new byte[1 << 20]);
         StreamEntry entry = new StreamEntry(0, 0, 0, large, QoS.AT_MOST_ONCE, false, null, null);
         PageMemory.Lease others = memory.lease();
@@ -218,7 +218,7 @@ final class StreamReaderTest {
 
     @Test
     void aDisconnectReleasesThePage() {
-        PageMemory memory = bench.nodes.node(0).shards.streams().pageMemory();
+        PageMemory memory = bench.nodes.node(0).shards().streams().pageMemory();
         bench.publish(100);
         reader.acknowledges = false;
         reader.subscribe(ALL, "earliest");
@@ -255,7 +255,7 @@ final class StreamReaderTest {
         bench.publish(3);
         reader.subscribe(ALL, "earliest");
         reader.expect(1, 3);
-        bench.deny("$stream/");
+        bench.deny("$stream/#");
         bench.publish(10);
         reader.expect(0, 0);
         bench.deny("nothing");
@@ -267,9 +267,9 @@ final class StreamReaderTest {
         reader.subscribe(ALL, null);
         bench.publish(20);
         reader.expect(0, 20);
-        bench.declare(1);
+        bench.delete();
         bench.run(2_000);
-        bench.declare(1, ReplayBench.stream(1, 1 << 20));
+        bench.declare(1 << 20);
         bench.publish(3);
         bench.run(1_500);
         assertEquals(3, reader.received.size());
@@ -278,13 +278,13 @@ final class StreamReaderTest {
 
     @Test
     void withoutStreamsThePrefixIsAnOrdinaryTopic() {
-        bench.declare(0);
+        bench.delete();
         bench.retain = true;
         bench.publish("$stream/s/a");
         reader.subscribe(ALL, "nonsense");
         bench.publish("$stream/s/b");
         reader.expect(0, 2);
-        bench.declare(0, ReplayBench.stream(0, 1 << 20));
+        bench.declare(1 << 20);
         bench.publish(2);
         reader.expect(2, 4);
     }

@@ -3,50 +3,37 @@ package io.carillon.simulation.work;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.auth.Access;
-import io.carillon.auth.AuthResult;
-import io.carillon.auth.Authorizer;
-import io.carillon.auth.Grant;
-import io.carillon.auth.Identity;
-import io.carillon.auth.Login;
-import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.auth.stored.StoredUser;
 import io.carillon.config.node.WorkQueueConfig.Retry;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.config.node.WorkQueueConfig.Workers;
+import io.carillon.connector.ConnectorKind;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
-import io.carillon.session.QueueLimits;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
-import io.carillon.shard.api.DeclaredQueues;
-import io.carillon.shard.api.DelaySettings;
-import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.PublishRights;
-import io.carillon.shard.api.SessionLimits;
-import io.carillon.shard.api.ShardFeatures;
-import io.carillon.shard.api.ShardSettings;
-import io.carillon.shard.api.SharedSettings;
-import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.WorkQueueStatus;
-import io.carillon.simulation.NodeSetup;
-import io.carillon.simulation.Serving;
 import io.carillon.simulation.Testbed;
+import io.carillon.simulation.world.SimOperator;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Simulated nodes with the work queues {@code q} and {@code r}. A job's payload begins with its
@@ -68,116 +55,77 @@ final class Bench {
     final List<SimWorker> workers = new ArrayList<>();
     final List<Integer> finished = new ArrayList<>();
     final List<PublishOutcome> outcomes = new ArrayList<>();
-    private final DeclaredQueues declared = DeclaredQueues.of();
-    private final Acl acl = new Acl();
+    private final Map<String, Object> settings = new HashMap<>();
     private int published;
 
-    /** Grants every subscription, and filters deliveries to the user {@code guest}. */
-    private static final class Acl implements Authorizer {
-        String guestPrefix = "nothing";
-        long generation;
-
-        @Override
-        public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-            return true;
-        }
-
-        @Override
-        public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-            return true;
-        }
-
-        @Override
-        public boolean mayReceive(Identity identity, Topic topic) {
-            return !"guest".equals(identity.userName()) || topic.name().startsWith(guestPrefix);
-        }
-
-        @Override
-        public boolean filtersDeliveries(Identity identity) {
-            return true;
-        }
-
-        @Override
-        public long generation() {
-            return generation;
-        }
+    /**
+     * Before the start: grants every subscription, and delivers nothing to the user {@code guest}.
+     */
+    void restrictGuests(Path directory) throws IOException {
+        settings.put("acl.mosquittoSemantics", true);
+        settings.put(
+                "acl.file",
+                Files.writeString(directory.resolve("acl"), "user app\ntopic readwrite #\n"));
     }
 
     void start(boolean clustered) {
-        declare();
-        QueueLimits limits = new QueueLimits(1_000, 1 << 20, false, 64);
-        ShardSettings shards =
-                new ShardSettings(
-                        limits,
-                        true,
-                        100,
-                        100,
-                        1 << 20,
-                        100_000,
-                        clustered ? 3_000 : 0,
-                        InternalQueues.of(Map.of()),
-                        2 << 20,
-                        new SessionLimits(
-                                Long.MAX_VALUE, 0, 65_535, false, () -> 0, 1, Long.MAX_VALUE),
-                        new ShardFeatures(
-                                DelaySettings.OFF,
-                                () -> false,
-                                false,
-                                SharedSettings.OFF,
-                                declared));
-        Access access =
-                new Access((login, answer) -> answer.accept(authenticate(login)), List.of(), acl);
-        nodes =
-                Testbed.start(
-                        1, new NodeSetup(shards, limits, 1 << 24, access, PublishRights.UNCHANGED));
+        // Each shard gets 2 MiB for messages.
+        nodes = new Testbed(1, clustered, settings, node -> node.heapBytes(64 << 20));
         await(nodes::isReady);
-        run(clustered ? 3_000 : 100);
-    }
-
-    /** The client {@code app-1} is the user {@code app} in the group {@code apps}. */
-    private static AuthResult.Accepted authenticate(Login login) {
-        String user = login.clientId().split("-", 2)[0];
-        return new AuthResult.Accepted(
-                Identity.of(user, login, new Grant(Set.of(user + "s"), null, null, null)));
+        declare();
+        run(clustered ? 3_000 : 1_100);
     }
 
     void declare() {
-        declared.replace(
-                Stream.of(
-                                new WorkQueueConfig(
-                                        "q",
-                                        "q/#",
-                                        strategy,
-                                        inflight,
-                                        timeoutMillis,
-                                        deliveries,
-                                        capacity,
-                                        1 << 30,
-                                        retry,
-                                        whenFull,
-                                        allowed),
-                                new WorkQueueConfig(
-                                        "r",
-                                        "r/#",
-                                        strategy,
-                                        inflight,
-                                        300_000,
-                                        deliveries,
-                                        capacity,
-                                        1 << 30,
-                                        retry,
-                                        whenFull,
-                                        null))
-                        .map(
-                                each ->
-                                        WorkQueueSpec.of(
-                                                each, id -> Shards.number(id, Testbed.SHARDS)))
-                        .toList());
+        Map<String, Object> queue =
+                new HashMap<>(
+                        Map.of(
+                                "filter",
+                                "r/#",
+                                "strategy",
+                                word(strategy),
+                                "maxInflight",
+                                inflight,
+                                "maxDeliveries",
+                                deliveries,
+                                "maxMessages",
+                                capacity,
+                                "retryDelay",
+                                retry.delayMillis() + "ms",
+                                "maxRetryDelay",
+                                retry.delayMillisMax() + "ms",
+                                "whenFull",
+                                word(whenFull)));
+        finish(nodes.operator().define(ConnectorKind.WORK_QUEUE, "r", queue));
+        queue.put("filter", "q/#");
+        queue.put("ackTimeout", timeoutMillis + "ms");
+        if (allowed != null) {
+            queue.put("workers.users", String.join(",", allowed.users()));
+            queue.put("workers.groups", String.join(",", allowed.groups()));
+        }
+        finish(nodes.operator().define(ConnectorKind.WORK_QUEUE, "q", queue));
     }
 
-    void allowGuests(String prefix) {
-        acl.guestPrefix = prefix;
-        acl.generation++;
+    private static String word(Enum<?> choice) {
+        return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    void addToGroup(String user, String group) {
+        finish(
+                nodes.operator()
+                        .putUser(user, StoredUser.EMPTY.withProfile(List.of(group), false, "")));
+    }
+
+    void allowGuests(String topic) {
+        finish(
+                nodes.operator()
+                        .putGlobalRules(
+                                List.of(SimOperator.rule(true, "subscribe", List.of(topic)))));
+    }
+
+    private void finish(CompletableFuture<?> call) {
+        await(call::isDone);
+        call.join();
     }
 
     long now() {
@@ -185,7 +133,7 @@ final class Bench {
     }
 
     int leader() {
-        return nodes.leaderOf(declared.all().getFirst().shard());
+        return nodes.leaderOf(Shards.number(QueueKind.WORK_QUEUE.clientId("q"), Testbed.SHARDS));
     }
 
     void transferLeader() {
@@ -234,20 +182,13 @@ final class Bench {
         byte[] payload = ByteBuffer.allocate(bytes).putInt(published++).array();
         Message message =
                 new Message(Topic.of(topic), payload, MessageProperties.NONE, expiresAtMillis);
-        Serving node = nodes.node(leader());
-        node.later(
-                () ->
-                        node.broker
-                                .router()
-                                .publish(
-                                        new Publication(message, QoS.AT_LEAST_ONCE, false, topic),
-                                        node.broker.topics().match(message.topic()),
-                                        outcomes::add));
+        nodes.publish(
+                leader(), new Publication(message, QoS.AT_LEAST_ONCE, false, topic), outcomes::add);
     }
 
     WorkQueueStatus status() {
         run(1_100);
-        return nodes.node(leader()).shards.metrics().workQueues.get("q");
+        return nodes.node(leader()).shards().metrics().workQueues.get("q");
     }
 
     List<Integer> deadLetters() {
@@ -260,7 +201,7 @@ final class Bench {
 
     <T> T call(Function<DeadLetterQueues, CompletableFuture<T>> request) {
         CompletableFuture<T> result =
-                request.apply(new DeadLetterQueues(nodes.node(leader()).shards));
+                request.apply(new DeadLetterQueues(nodes.node(leader()).shards()));
         await(result::isDone);
         return result.join();
     }

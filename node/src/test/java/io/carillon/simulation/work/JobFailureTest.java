@@ -9,9 +9,12 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,7 +44,9 @@ class JobFailureTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ROUND_ROBIN", "STICKY_TOPIC"})
-    void aWorkerIsSkippedUntilItMayReceiveAJob(Strategy strategy) {
+    void aWorkerIsSkippedUntilItMayReceiveAJob(Strategy strategy, @TempDir Path directory)
+            throws IOException {
+        bench.restrictGuests(directory);
         bench.strategy = strategy;
         bench.deliveries = 1;
         bench.start(false);

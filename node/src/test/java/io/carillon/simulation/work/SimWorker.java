@@ -17,7 +17,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.simulation.Serving;
+import io.carillon.node.Core;
 import io.carillon.simulation.matrix.Wire;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,13 +100,13 @@ final class SimWorker {
         while (wire != null && wire.read() instanceof Packet packet) {
             handle(packet);
         }
-        Serving running = bench.nodes.node(node);
-        if (running == null || (wire != null && !wire.isOpenTo(running))) {
+        Core running = bench.nodes.node(node);
+        if (running == null || (wire != null && !wire.isOpen())) {
             close();
         } else if (wire != null) {
             work();
         } else if (!stopping && bench.now() >= connectAtMillis) {
-            wire = new Wire(running, MqttVersion.V5, false);
+            wire = new Wire(bench.nodes.machine(node), MqttVersion.V5, false);
             ConnectProperties properties =
                     new ConnectProperties(
                             0,
@@ -125,7 +125,7 @@ final class SimWorker {
                             true,
                             keepAliveSeconds,
                             null,
-                            null,
+                            Wire.userOf(id),
                             null,
                             properties));
         }

@@ -25,6 +25,7 @@ class WorkQueuePolicyTest {
     void onlyTheNamedUsersAndGroupsMayWork() {
         bench.deliveries = 1;
         bench.start(false);
+        bench.addToGroup("robot", "robots");
         bench.publish(1);
         SimWorker dashboard = bench.worker("dashboard").taking(FOREVER);
         bench.run(100);

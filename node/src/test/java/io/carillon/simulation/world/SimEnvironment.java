@@ -134,6 +134,11 @@ final class SimEnvironment implements Environment {
     }
 
     @Override
+    public long usedHeapBytes() {
+        return 0;
+    }
+
+    @Override
     public LoopMemory loopMemory(int count) {
         return node.tuning.loopMemory(
                 LoopMemory.share(heapBytes(), node.memory.bufferBytes(), count));

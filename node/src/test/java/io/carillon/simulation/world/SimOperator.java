@@ -6,15 +6,20 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredSettings;
 import io.carillon.auth.stored.StoredUser;
+import io.carillon.connector.ConnectorKind;
+import io.carillon.connector.Definition;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.node.Core;
 import io.carillon.node.cluster.ClusterNode;
+import io.carillon.stream.StreamDeletions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -143,6 +148,26 @@ public record SimOperator(SimNode node) {
                         AccessTables.ACCESS,
                         AccessTables.ACL,
                         new StoredGroup(false, "", rules).encode()));
+    }
+
+    /** Creates or replaces a stream or work queue. The keys are those below its name. */
+    public CompletableFuture<Void> define(
+            ConnectorKind<?> kind, String name, Map<String, ?> settings) {
+        Map<String, String> texts = new TreeMap<>();
+        settings.forEach((key, value) -> texts.put(key, value.toString()));
+        return commit(MetadataWrite.put(kind.table(), name, Definition.encode(texts)));
+    }
+
+    public CompletableFuture<Void> deleteStream(String name) {
+        return call(
+                core ->
+                        core.metadata()
+                                .commit(
+                                        List.of(
+                                                MetadataWrite.delete(
+                                                        ConnectorKind.STREAM.table(), name),
+                                                StreamDeletions.of(name)))
+                                .thenRun(() -> {}));
     }
 
     /** The action is publish, subscribe or all. */

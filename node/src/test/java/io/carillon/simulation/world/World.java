@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * Simulated time, randomness and the event queue. Time jumps from one event to the next. A world
  * belongs to one thread and shares nothing with other worlds.
  */
-public final class World {
+public class World {
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
     private final Random random;

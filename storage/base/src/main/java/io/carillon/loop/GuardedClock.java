@@ -3,7 +3,6 @@ package io.carillon.loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,10 +27,6 @@ public final class GuardedClock implements TimeOfDay {
     /** Two clocks are read one after the other within this. */
     private static final long READING_MILLIS = 10;
 
-    /** A clock that nobody sets. */
-    public static final LongSupplier MONOTONIC_MILLIS =
-            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.loop");
 
     private final LongSupplier monotonicMillis;
@@ -55,11 +50,6 @@ public final class GuardedClock implements TimeOfDay {
         boolean isSettled() {
             return start == Long.MIN_VALUE && seen == steady;
         }
-    }
-
-    /** That of this machine. */
-    public static GuardedClock system() {
-        return new GuardedClock(InstantSource.system(), MONOTONIC_MILLIS);
     }
 
     /**

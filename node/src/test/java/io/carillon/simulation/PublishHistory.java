@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** All messages that clients published, and what became of them. */
-final class Ledger {
+final class PublishHistory {
 
     /** The purpose of a message. */
     enum Kind {

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks the guarantees on what clients saw. */
-final class Promises {
+final class GuaranteeChecks {
     private static final long LATE_MILLIS = 2_000;
     private static final int MISSING_MAX = 3;
 
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final List<SimClient> clients;
 
     /** Connections whose wills came too early, and that were told of. */
@@ -23,9 +23,9 @@ final class Promises {
     /** Messages below are judged as far as transient subscribers go. */
     private int judged;
 
-    Promises(World world, Ledger ledger, List<SimClient> clients) {
+    GuaranteeChecks(CheckedWorld world, PublishHistory history, List<SimClient> clients) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.clients = clients;
     }
 
@@ -41,17 +41,17 @@ final class Promises {
         }
         for (SimClient client : clients) {
             String name = String.valueOf(client.connection());
-            LastWill will = client.isIn() ? ledger.wills.get(name) : null;
+            LastWill will = client.isIn() ? history.wills.get(name) : null;
             if (will != null && will.cameBefore(world.now() - LATE_MILLIS) && told.add(name)) {
-                world.bad("P7: the will of " + name + " came, and it is connected");
+                world.violation("P7: the will of " + name + " came, and it is connected");
             }
         }
     }
 
     /** Transient subscribers: what came then has come to them by now. */
     private void inQuietTimes() {
-        while (judged < ledger.sent.size()) {
-            Ledger.Sent message = ledger.sent.get(judged);
+        while (judged < history.sent.size()) {
+            PublishHistory.Sent message = history.sent.get(judged);
             if (message.sentMillis > world.now() - LATE_MILLIS) {
                 return;
             }
@@ -62,7 +62,7 @@ final class Promises {
                         .filter(client -> client.isIn() && lacks(client, message))
                         .forEach(
                                 client ->
-                                        world.bad(
+                                        world.violation(
                                                 "P3: in quiet times "
                                                         + client
                                                         + " did not get "
@@ -71,9 +71,9 @@ final class Promises {
         }
     }
 
-    private static boolean lacks(SimClient client, Ledger.Sent message) {
+    private static boolean lacks(SimClient client, PublishHistory.Sent message) {
         return message.isAccepted()
-                && message.kind != Ledger.Kind.CLEAR
+                && message.kind != PublishHistory.Kind.CLEAR
                 && client.subscriptions.owe(message)
                 && !client.book.got.containsKey(message.number);
     }
@@ -88,12 +88,12 @@ final class Promises {
                 .filter(SimClient::isIn)
                 .forEach(
                         client ->
-                                ledger.sent.stream()
+                                history.sent.stream()
                                         .filter(message -> lacks(client, message))
                                         .limit(MISSING_MAX)
                                         .forEach(
                                                 message ->
-                                                        world.bad(
+                                                        world.violation(
                                                                 "P1: "
                                                                         + client
                                                                         + ", connected, did not get "
@@ -117,15 +117,15 @@ final class Promises {
     }
 
     private void durable(SimClient client) {
-        ledger.sent.stream()
+        history.sent.stream()
                 .filter(message -> lacks(client, message))
                 .limit(MISSING_MAX)
-                .forEach(message -> world.bad("P1: " + client + " did not get " + message));
+                .forEach(message -> world.violation("P1: " + client + " did not get " + message));
     }
 
     /** Who stays a member is owed what none of the others got. */
     private void shared(String filter, List<SimClient> members) {
-        ledger.sent.stream()
+        history.sent.stream()
                 .filter(
                         message ->
                                 members.stream()
@@ -139,31 +139,32 @@ final class Promises {
                                         .noneMatch(
                                                 each -> each.book.got.containsKey(message.number)))
                 .limit(MISSING_MAX)
-                .forEach(message -> world.bad("P1: nobody of " + filter + " got " + message));
+                .forEach(message -> world.violation("P1: nobody of " + filter + " got " + message));
     }
 
     private void wills() {
-        ledger.wills.forEach(
+        history.wills.forEach(
                 (name, will) -> {
                     if (will.times > 1) {
-                        world.bad("P7: the will of " + name + " came " + will.times + " times");
+                        world.violation(
+                                "P7: the will of " + name + " came " + will.times + " times");
                     }
                     if (will.fate == LastWill.Fate.DUE && will.times == 0) {
-                        world.bad("P7: the will of " + name + " did not come");
+                        world.violation("P7: the will of " + name + " did not come");
                     }
                     if (will.fate == LastWill.Fate.DROPPED && will.times > 0) {
-                        world.bad("P7: the will of " + name + " came, and was cancelled");
+                        world.violation("P7: the will of " + name + " came, and was cancelled");
                     }
                 });
     }
 
     /** All nodes have the same, whatever filter asks for it, and it is the newest. */
     private void retained(List<SimClient> witnesses) {
-        RetainedState state = new RetainedState(ledger);
+        RetainedState state = new RetainedState(history);
         Map<String, Integer> first = witnesses.getFirst().book.gotRetained;
         for (SimClient witness : witnesses) {
             if (!witness.book.gotRetained.equals(first)) {
-                world.bad(
+                world.violation(
                         "P6: retained messages differ: "
                                 + first
                                 + " and "
@@ -171,9 +172,10 @@ final class Promises {
             }
         }
         for (String topic : state.topics()) {
-            Ledger.Sent missing = state.passedOver(topic, first.get(topic), Long.MAX_VALUE);
+            PublishHistory.Sent missing = state.passedOver(topic, first.get(topic), Long.MAX_VALUE);
             if (missing != null) {
-                world.bad("P6: retained is " + first.get(topic) + ", accepted last was " + missing);
+                world.violation(
+                        "P6: retained is " + first.get(topic) + ", accepted last was " + missing);
             }
         }
     }
@@ -185,7 +187,7 @@ final class Promises {
                 String id = conn.name.substring(0, conn.name.indexOf('#'));
                 SimConnection other = open.put(id, conn);
                 if (other != null) {
-                    world.bad("P2: both are connected: " + other + " and " + conn);
+                    world.violation("P2: both are connected: " + other + " and " + conn);
                 }
             }
         }

@@ -9,10 +9,11 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.simulation.world.SimNode;
 import org.jspecify.annotations.Nullable;
 
 /** A client's coming and going: its connection, and what each end of one means for its will. */
-final class Presence {
+final class ConnectionLifecycle {
     /** So long after a goodbye its node has told it. */
     private static final long GOODBYE_MILLIS = 4_000;
 
@@ -28,10 +29,10 @@ final class Presence {
                     false,
                     65_000);
 
-    private final World world;
-    private final Ledger ledger;
+    private final CheckedWorld world;
+    private final PublishHistory history;
     private final Profile profile;
-    private @Nullable Absence absence;
+    private @Nullable OfflinePeriod offline;
     private @Nullable SimConnection conn;
 
     /** The one that {@link #conn} is to replace, until that is let in. */
@@ -57,9 +58,9 @@ final class Presence {
         SILENTLY
     }
 
-    Presence(World world, Ledger ledger, Profile profile) {
+    ConnectionLifecycle(CheckedWorld world, PublishHistory history, Profile profile) {
         this.world = world;
-        this.ledger = ledger;
+        this.history = history;
         this.profile = profile;
     }
 
@@ -82,12 +83,12 @@ final class Presence {
         connections++;
         askedMillis = world.now();
         clean = withCleanStart;
-        if (absence != null) {
-            absence.attempt(clean);
+        if (offline != null) {
+            offline.attempt(clean);
         }
         SimConnection next = new SimConnection(world, node, client, connections);
         conn = next;
-        Log.say(world, next + " connects to " + node + (clean ? ", clean" : ""));
+        world.log(next + " connects to " + node + (clean ? ", clean" : ""));
         next.send(profile.connect(clean, next.name));
     }
 
@@ -96,7 +97,7 @@ final class Presence {
         if (now == null) {
             return;
         }
-        Log.say(world, now + " leaves: " + how);
+        world.log(now + " leaves: " + how);
         Packet last = goodbye(how);
         if (last != null) {
             now.send(last);
@@ -121,7 +122,7 @@ final class Presence {
 
     /** The server has closed it, or is gone. */
     void closed(SimConnection which) {
-        Log.say(world, which + " is closed");
+        world.log(which + " is closed");
         if (which.equals(conn)) {
             ended(which, Leaving.VANISH);
         }
@@ -136,10 +137,11 @@ final class Presence {
         }
         boolean forGood = how == Leaving.GOODBYE_FOR_GOOD;
         boolean goodbye = forGood || how == Leaving.GOODBYE;
-        LastWill will = profile.hasWill() ? ledger.will(which.name) : null;
+        LastWill will = profile.hasWill() ? history.will(which.name) : null;
         long noticedMillis = world.now() + (how == Leaving.SILENTLY ? SILENCE_MILLIS : 0);
-        Absence begun = new Absence(world, profile, noticedMillis, forGood, goodbye ? null : will);
-        absence = begun;
+        OfflinePeriod begun =
+                new OfflinePeriod(world, profile, noticedMillis, forGood, goodbye ? null : will);
+        offline = begun;
         if (goodbye) {
             world.in(GOODBYE_MILLIS, () -> goodbyeHeard(which, will, forGood ? begun : null));
         }
@@ -151,9 +153,9 @@ final class Presence {
      * gone before, with its connections.
      */
     private void goodbyeHeard(
-            SimConnection which, @Nullable LastWill will, @Nullable Absence forGood) {
+            SimConnection which, @Nullable LastWill will, @Nullable OfflinePeriod forGood) {
         if (which.goodbyeMillis() >= 0
-                && world.isSteadySince(which.goodbyeMillis() - Absence.STEADY_MILLIS)) {
+                && world.isSteadySince(which.goodbyeMillis() - OfflinePeriod.STEADY_MILLIS)) {
             if (will != null) {
                 will.fate = LastWill.Fate.DROPPED;
             }
@@ -177,14 +179,16 @@ final class Presence {
                 && ack.packetId() == PROBE.packetId()
                 && newest != null
                 && newest.isOpenAtServer()) {
-            world.bad("P2: " + which + " is answered, and " + newest + " was in before it asked");
+            world.violation(
+                    "P2: " + which + " is answered, and " + newest + " was in before it asked");
         }
         SimConnection other = newest;
         if (other != null
                 && which.number < other.number
                 && newestMillis < world.now()
-                && world.isSteadySince(newestMillis - Absence.STEADY_MILLIS)) {
-            world.bad("P2: fence: " + which + " is told " + packet + ", and " + other + " is in");
+                && world.isSteadySince(newestMillis - OfflinePeriod.STEADY_MILLIS)) {
+            world.violation(
+                    "P2: fence: " + which + " is told " + packet + ", and " + other + " is in");
         }
     }
 
@@ -195,9 +199,9 @@ final class Presence {
             replaced.send(PROBE);
             replaced = null;
         }
-        if (absence != null) {
-            absence.over(present, clean, askedMillis);
-            absence = null;
+        if (offline != null) {
+            offline.over(present, clean, askedMillis);
+            offline = null;
         }
     }
 }

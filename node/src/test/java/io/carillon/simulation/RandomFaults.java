@@ -1,20 +1,23 @@
 package io.carillon.simulation;
 
-import io.carillon.cluster.NodeId;
-import io.carillon.cluster.ShardId;
-import io.carillon.node.cluster.ClusterCore;
+import io.carillon.simulation.world.SimCluster;
+import io.carillon.simulation.world.SimMembership;
+import io.carillon.simulation.world.SimNetwork;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
 import java.util.List;
 
 /** Disturbs nodes and network, one thing after the other and several at once. */
-final class Chaos {
+final class RandomFaults {
     private static final long AFTERMATH_MILLIS = 2_000;
 
     /** One at each look, which is every fifth of a second. */
     private static final int CLIENTS_PER_SECOND = 5;
 
-    private final World world;
-    private final Net net;
-    private final Membership membership;
+    private final CheckedWorld world;
+    private final SimNetwork net;
+    private final SimMembership membership;
+    private final SimCluster cluster;
     private final List<SimNode> nodes;
     private final Strength strength;
     private boolean on;
@@ -47,12 +50,13 @@ final class Chaos {
         ALL
     }
 
-    Chaos(World world, Net net, Membership membership, List<SimNode> nodes, Strength strength) {
+    RandomFaults(CheckedWorld world, SimCluster cluster, Strength strength) {
         this.strength = strength;
         this.world = world;
-        this.net = net;
-        this.membership = membership;
-        this.nodes = nodes;
+        this.cluster = cluster;
+        this.net = cluster.network();
+        this.membership = cluster.membership();
+        this.nodes = cluster.nodes();
     }
 
     int count() {
@@ -68,20 +72,13 @@ final class Chaos {
     void stop() {
         on = false;
         net.heal();
-        nodes.stream().filter(node -> !node.isUp()).forEach(this::boot);
+        nodes.forEach(SimNode::start);
     }
 
     boolean isQuiet() {
         return world.now() - Math.max(lastMillis, hangsUntilMillis) > AFTERMATH_MILLIS
                 && net.isWhole()
                 && nodes.stream().allMatch(SimNode::isUp);
-    }
-
-    void boot(SimNode node) {
-        if (!node.isUp()) {
-            node.start();
-            membership.booted(node);
-        }
     }
 
     /** Hears now and then whether all nodes are ready. */
@@ -128,28 +125,28 @@ final class Chaos {
             }
             case 4 -> {
                 long millis = 200 + world.upTo(4_500);
-                Log.say(world, any + " pauses for " + millis);
+                world.log(any + " pauses for " + millis);
                 any.pause(millis);
             }
             case 5 -> {
                 long millis = world.upTo(4_000);
-                Log.say(world, any + "'s disk hangs for " + millis);
-                any.hangDisk(millis);
+                world.log(any + "'s disk hangs for " + millis);
+                any.disk().hang(millis);
                 hangsUntilMillis = Math.max(hangsUntilMillis, world.now() + millis);
             }
             case 6 -> isolate(any);
             case 7 -> oneWay(any);
             case 8 -> partial(any);
             case 9 -> {
-                SimNode other = nodes.get((any.number + 1) % nodes.size());
-                Log.say(world, "links of " + any + " and " + other + " break");
-                net.breakAll(any.number, other.number);
+                SimNode other = nodes.get((any.number() + 1) % nodes.size());
+                world.log("links of " + any + " and " + other + " break");
+                net.breakConnections(any.number(), other.number());
             }
             case 10 -> handOver();
             case 11 -> drain(any);
             case 12 -> mistake(any);
             default -> {
-                Log.say(world, "the network is slow");
+                world.log("the network is slow");
                 net.slow(true);
                 healLater(3_000);
             }
@@ -157,21 +154,21 @@ final class Chaos {
     }
 
     private void mistake(SimNode node) {
-        Log.say(world, node + " is taken out by mistake");
-        membership.err(node);
+        world.log(node + " is taken out by mistake");
+        membership.evictByMistake(node);
     }
 
     private void cutForAWhile(SimNode node) {
-        SimNode other = nodes.get((node.number + 1) % nodes.size());
-        Log.say(world, node + " and " + other + " don't reach each other");
-        net.cut(node.number, other.number);
-        net.cut(other.number, node.number);
+        SimNode other = nodes.get((node.number() + 1) % nodes.size());
+        world.log(node + " and " + other + " don't reach each other");
+        net.cut(node.number(), other.number());
+        net.cut(other.number(), node.number());
         count++;
         world.in(1_000 + world.upTo(5_000), () -> afterCut(world.chance(50) ? node : other));
     }
 
     private void afterCut(SimNode mistaken) {
-        Log.say(world, "the network heals");
+        world.log("the network heals");
         net.heal();
         lastMillis = world.now();
         world.in(world.upTo(7_000), () -> mistake(mistaken));
@@ -181,17 +178,17 @@ final class Chaos {
     private void crash(SimNode node, int awayMillisMax) {
         if (node.isUp()) {
             node.crash();
-            world.in(50 + world.upTo(awayMillisMax), () -> boot(node));
+            world.in(50 + world.upTo(awayMillisMax), node::start);
         }
     }
 
     private void isolate(SimNode node) {
         boolean threeWay = world.chance(20);
-        Log.say(world, threeWay ? "all are apart" : node + " is cut off");
+        world.log(threeWay ? "all are apart" : node + " is cut off");
         for (SimNode one : nodes) {
             for (SimNode other : nodes) {
                 if (!one.equals(other) && (threeWay || one.equals(node) || other.equals(node))) {
-                    net.cut(one.number, other.number);
+                    net.cut(one.number(), other.number());
                 }
             }
         }
@@ -200,21 +197,21 @@ final class Chaos {
 
     private void oneWay(SimNode node) {
         boolean out = world.chance(50);
-        Log.say(world, node + (out ? " is not heard" : " hears nobody"));
+        world.log(node + (out ? " is not heard" : " hears nobody"));
         for (SimNode other : nodes) {
             if (!other.equals(node)) {
-                net.cut(out ? node.number : other.number, out ? other.number : node.number);
+                net.cut(out ? node.number() : other.number(), out ? other.number() : node.number());
             }
         }
         healLater(7_000);
     }
 
     private void partial(SimNode node) {
-        SimNode other = nodes.get((node.number + 1) % nodes.size());
-        Log.say(world, node + " and " + other + " don't reach each other");
-        net.cut(node.number, other.number);
+        SimNode other = nodes.get((node.number() + 1) % nodes.size());
+        world.log(node + " and " + other + " don't reach each other");
+        net.cut(node.number(), other.number());
         if (world.chance(70)) {
-            net.cut(other.number, node.number);
+            net.cut(other.number(), node.number());
         }
         healLater(9_000);
     }
@@ -226,7 +223,7 @@ final class Chaos {
                 100 + world.upTo(millisMax),
                 () -> {
                     if (mine == healing) {
-                        Log.say(world, "the network heals");
+                        world.log("the network heals");
                         net.heal();
                     }
                 });
@@ -237,36 +234,28 @@ final class Chaos {
         if (!node.isUp()) {
             return;
         }
-        int of = node.boot();
-        ClusterCore core = node.running().core;
-        node.loop()
-                .execute(
-                        () -> {
-                            try {
-                                core.drainClients(CLIENTS_PER_SECOND);
-                                Log.say(world, node + " is drained");
-                            } catch (IllegalStateException e) {
-                                Log.say(world, node + " is not drained: " + e.getMessage());
-                            }
-                        });
+        SimOperator operator = new SimOperator(node);
+        var _ =
+                operator.drain(CLIENTS_PER_SECOND)
+                        .whenComplete(
+                                (_, refusal) ->
+                                        world.log(
+                                                node
+                                                        + (refusal == null
+                                                                ? " is drained"
+                                                                : " is not drained: " + refusal)));
         world.in(
                 500 + world.upTo(4_000),
                 () -> {
-                    if (node.isUp(of)) {
-                        Log.say(world, node + " is resumed");
-                        node.loop().execute(core::resume);
-                    }
+                    var _ = operator.resume().thenRun(() -> world.log(node + " is resumed"));
                 });
     }
 
     private void handOver() {
-        Log.say(world, "leaderships move");
-        for (SimNode node : nodes) {
-            for (int shard = 0; shard < NodeSettings.SHARDS; shard++) {
-                if (node.isUp() && world.chance(50)) {
-                    NodeId to = nodes.get(world.upTo(nodes.size())).id();
-                    var _ = node.running().log.transfer(new ShardId(shard), to);
-                }
+        world.log("leaderships move");
+        for (int shard = 0; shard < Testbed.SHARDS; shard++) {
+            if (world.chance(50)) {
+                cluster.transfer(shard, world.upTo(nodes.size()));
             }
         }
     }

@@ -3,7 +3,7 @@ package io.carillon.simulation;
 import org.jspecify.annotations.Nullable;
 
 /** A client's absence: what has become of its session and its will by its return. */
-final class Absence {
+final class OfflinePeriod {
     /** So long after a node was out of reach its clients know what was decided then. */
     static final long STEADY_MILLIS = 3_000;
 
@@ -19,7 +19,7 @@ final class Absence {
     /** Deadlines are looked at once a second. */
     private static final long LATE_MILLIS = 2_500;
 
-    private final World world;
+    private final CheckedWorld world;
     private final Profile profile;
     private final long sinceMillis;
     private final long noticedMillis;
@@ -43,8 +43,8 @@ final class Absence {
      * @param ends true if the client has asked that its session end, too
      * @param will what may be published, or null
      */
-    Absence(
-            World world,
+    OfflinePeriod(
+            CheckedWorld world,
             Profile profile,
             long noticedMillis,
             boolean ends,
@@ -65,7 +65,8 @@ final class Absence {
                 && clear
                 && will != null
                 && will.cameBefore(sinceMillis + profile.willMillis() - MARGIN_MILLIS)) {
-            world.bad("P7: the will of " + profile.id() + " came early, at " + will.firstMillis);
+            world.violation(
+                    "P7: the will of " + profile.id() + " came early, at " + will.firstMillis);
         }
         cleanTried |= clean;
     }
@@ -83,11 +84,11 @@ final class Absence {
      */
     void over(boolean present, boolean clean, long askedMillis) {
         if (present && (clean || overMillis == 0 || isSurelyOver(overMillis, askedMillis))) {
-            world.bad("P1: the session of " + profile.id() + " is there, though it is over");
+            world.violation("P1: the session of " + profile.id() + " is there, though it is over");
         }
         boolean lives = world.now() < sinceMillis + livesMillis - MARGIN_MILLIS;
         if (!present && !cleanTried && lives && (clear || profile.lasting())) {
-            world.bad("P1: the session of " + profile.id() + " is lost");
+            world.violation("P1: the session of " + profile.id() + " is lost");
         }
         if (will == null) {
             return;

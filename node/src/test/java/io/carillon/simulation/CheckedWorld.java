@@ -1,0 +1,72 @@
+package io.carillon.simulation;
+
+import io.carillon.simulation.world.World;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A world that records violations, and the periods without faults. */
+final class CheckedWorld extends World {
+    static final boolean TRACE = Boolean.getBoolean("carillon.trace");
+    private static final int VIOLATIONS_MAX = 12;
+
+    final List<String> violations = new ArrayList<>();
+    final List<SimConnection> conns = new ArrayList<>();
+
+    /** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
+    private long quietSince = Long.MAX_VALUE;
+
+    /** Since when all nodes run, reach each other and know it; far in the future if they don't. */
+    private long steadySince = Long.MAX_VALUE;
+
+    // The last time that all nodes ran and knew each other, when that is over.
+    private long steadyFrom = -1;
+    private long steadyTo = -1;
+
+    CheckedWorld(long seed) {
+        super(seed);
+        if (TRACE) {
+            onLog(line -> System.out.println(now() + " " + line));
+        }
+    }
+
+    void violation(String what) {
+        if (violations.size() < VIOLATIONS_MAX) {
+            violations.add(now() + " ms: " + what);
+        }
+        log("VIOLATION " + what);
+    }
+
+    /** True if nothing was disturbed for a while. */
+    boolean isQuiet() {
+        return quietSince <= now() - 500;
+    }
+
+    /** True if nothing was disturbed, and all nodes served, from that time until now. */
+    boolean isQuietSince(long millis) {
+        return quietSince <= millis;
+    }
+
+    /** True if all nodes have run and known each other from before that time until now. */
+    boolean isSteadySince(long millis) {
+        return steadySince <= millis;
+    }
+
+    /** True if all nodes ran and knew each other from one moment to another. */
+    boolean wasSteady(long fromMillis, long toMillis) {
+        return steadySince <= fromMillis || steadyFrom <= fromMillis && steadyTo >= toMillis;
+    }
+
+    void steady(boolean isSteady) {
+        if (isSteady) {
+            steadySince = Math.min(steadySince, now());
+        } else if (steadySince != Long.MAX_VALUE) {
+            steadyFrom = steadySince;
+            steadyTo = now();
+            steadySince = Long.MAX_VALUE;
+        }
+    }
+
+    void quiet(boolean isQuiet) {
+        quietSince = isQuiet ? Math.min(quietSince, now()) : Long.MAX_VALUE;
+    }
+}
