@@ -39,6 +39,7 @@ final class DeterminismRule {
             List.of(
                     // Administration, other systems, sockets and files.
                     "admin",
+                    "node.cluster.messaging.AdminProtocol.asked",
                     "api",
                     "bridge",
                     "sink",
@@ -106,7 +107,7 @@ final class DeterminismRule {
                     "shard.store.Journal",
                     "timing.ThrottledLog",
                     // Secret keys of hash tables.
-                    "auth.KeyedHash.<init>",
+                    "auth.KeyedHash.random",
                     "retain.RetainedSizes.<clinit>",
                     "timing.RateLimiter.<init>",
                     "topic.Levels.<clinit>",

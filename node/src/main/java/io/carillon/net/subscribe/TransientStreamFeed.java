@@ -9,6 +9,7 @@ import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.loop.NetCount;
 import io.carillon.record.StreamCursor;
+import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.api.ReplayRights;
 import io.carillon.shard.replay.ReaderSession;
@@ -86,7 +87,12 @@ record TransientStreamFeed(
 
     @Override
     public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
-        subscriber.replay(message, qos, retain, subscription);
+        if (exceedsQueue(message, qos)) {
+            // An overflow would disconnect the reader at this message on every attempt.
+            subscriber.dropped(message, qos, DropListener.Cause.QUEUE_FULL);
+        } else {
+            subscriber.replay(message, qos, retain, subscription);
+        }
     }
 
     /** The position ends with the connection. */

@@ -548,7 +548,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 share.filter());
     }
 
-    private void dropped(Message message, QoS qos, DropListener.Cause cause) {
+    void dropped(Message message, QoS qos, DropListener.Cause cause) {
         connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));
         connection.count(
                 switch (cause) {

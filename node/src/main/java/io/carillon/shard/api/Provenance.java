@@ -8,6 +8,7 @@ import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.RetainedRow;
 import io.carillon.topic.TopicSets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stamps the messages of selected topics with their publisher and arrival time. Thread-safe. */
 public record Provenance(List<String> filters, InstantSource clock) {
-    public static final Provenance OFF = new Provenance(List.of(), InstantSource.system());
+    public static final Provenance OFF = new Provenance(List.of(), () -> Instant.EPOCH);
 
     public static final String USER = "carillon-user";
     public static final String CLIENT_ID = "carillon-client-id";

@@ -25,6 +25,7 @@ final class CellSettings {
         Map<String, Object> all = new HashMap<>();
         String filter = cell.entry().filter();
         all.put("mqtt.maxInflight", 20);
+        all.put("mqtt.queue.policy", "reject-new");
         all.put("mqtt.sparkplugAware", cell.entry() == Entry.SPARKPLUG);
         all.put("delayed.enabled", true);
         if (cell.hasProvenance()) {

@@ -51,13 +51,13 @@ class PublishMatrixTest {
     /** Thousands of node starts would flood the build's log. */
     @BeforeAll
     static void logOnlyErrors() {
-        logLevel = LogLevels.all().get("ROOT");
-        LogLevels.set("ROOT", Boolean.getBoolean("carillon.trace") ? "INFO" : "ERROR");
+        logLevel = LogLevels.all().getOrDefault("io.carillon", "");
+        LogLevels.set("io.carillon", Boolean.getBoolean("carillon.trace") ? "INFO" : "ERROR");
     }
 
     @AfterAll
     static void restoreLogLevel() {
-        LogLevels.set("ROOT", logLevel);
+        LogLevels.set("io.carillon", logLevel);
     }
 
     @TestFactory

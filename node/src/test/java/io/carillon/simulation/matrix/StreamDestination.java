@@ -89,11 +89,7 @@ final class StreamDestination implements Destination {
         assertFalse(
                 page.entries().isEmpty() && received().getLast().size() > 0,
                 "a query finds nothing");
-        // A certificate has no user, because the edge node's ACL does not cover its topic.
-        String expected =
-                fixture.cell.entry() == Entry.SPARKPLUG
-                        ? " publisher-[0-9]+"
-                        : fixture.cell.entry().author();
+        String expected = fixture.cell.entry().author();
         for (StreamEntry entry : page.entries()) {
             String author =
                     Objects.toString(entry.user(), "")

@@ -55,7 +55,7 @@ final class Bench {
     final List<SimWorker> workers = new ArrayList<>();
     final List<Integer> finished = new ArrayList<>();
     final List<PublishOutcome> outcomes = new ArrayList<>();
-    private final Map<String, Object> settings = new HashMap<>();
+    final Map<String, Object> settings = new HashMap<>();
     private int published;
 
     /**
@@ -161,6 +161,16 @@ final class Bench {
 
     List<SimWorker> workers(int count, long jobMillis) {
         return IntStream.range(0, count).mapToObj(_ -> worker().taking(jobMillis)).toList();
+    }
+
+    /**
+     * Makes the node read all SUBSCRIBEs in one turn. A worker that is alone for a moment fills its
+     * window with jobs of every sticky key, and the others must wait for those.
+     */
+    void subscribeTogether() {
+        workers.forEach(SimWorker::poll);
+        nodes.step(100);
+        nodes.machine(0).pause(5);
     }
 
     /** Publishes to q, in turn from so many topics and publishers. */

@@ -37,9 +37,11 @@ class WorkerScalingTest {
         bench.strategy = strategy;
         bench.inflight = inflight;
         bench.stepMillis = 1;
+        bench.settings.put("node.eventLoops", 1);
         bench.start(false);
         bench.publish(count * (bytes > 1_000 ? 7 : 200), 20, bytes);
         List<SimWorker> workers = bench.workers(count, 100);
+        bench.subscribeTogether();
         bench.run(200);
         double busy = 0;
         for (int millis = 0; millis < 400; millis++) {
