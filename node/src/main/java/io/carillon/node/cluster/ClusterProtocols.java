@@ -139,7 +139,12 @@ final class ClusterProtocols {
                         leasing.lease()::outlast,
                         leasing::ended,
                         parts.incarnations());
-        missed = new MissedMessages(leasing.lease()::isHeld, services.missed());
+        missed =
+                new MissedMessages(
+                        leasing.lease()::isHeld,
+                        others::isThere,
+                        members()::size,
+                        services.missed());
         followMembers();
         bootstrap =
                 BootstrapProtocol.of(

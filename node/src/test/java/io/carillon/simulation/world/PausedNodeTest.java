@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -57,6 +58,20 @@ class PausedNodeTest {
         assertEquals(
                 List.of(Disconnect.class), former.packets.stream().map(Packet::getClass).toList());
         assertFalse(bystander.closed);
+    }
+
+    @Test
+    void aSubscriberThatMissedAMessageIsDisconnectedAlthoughTheOtherNodesRestarted() {
+        CleanClient subscriber = new CleanClient(0, "c");
+        subscriber.request(Subscribe.of(1, "t", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+        nodes.getFirst().pause(9_000);
+        world.pass(6_000);
+        Puback ack =
+                (Puback) new CleanClient(1, "publisher").request(publish(QoS.AT_LEAST_ONCE, 1));
+        assertFalse(ack.reason().isError());
+        nodes.subList(1, 3).forEach(SimNode::crash);
+        nodes.subList(1, 3).forEach(SimNode::start);
+        await(() -> subscriber.closed);
     }
 
     @Test

@@ -3,8 +3,12 @@ package io.carillon.node.cluster.lease;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * Notices that transient subscribers of this node may have missed messages: another node had given
@@ -13,10 +17,15 @@ import java.util.function.BooleanSupplier;
  */
 public final class MissedMessages {
     private final BooleanSupplier isHeld;
+    private final BiPredicate<NodeId, Incarnation> isMember;
+    private final IntSupplier clusterSize;
     private final Runnable disconnect;
 
     /** The starts that have met this one. */
     private final Map<NodeId, Incarnation> met = new HashMap<>();
+
+    /** Nodes that restarted since the lease ended. They no longer know whom they had given up. */
+    private final Set<NodeId> restarted = new HashSet<>();
 
     private boolean possible;
 
@@ -26,23 +35,49 @@ public final class MissedMessages {
      * @param isHeld whether this node holds its lease: if so, nobody has gone on without it
      * @param disconnect ends the clean sessions that may have missed messages or a takeover
      */
-    public MissedMessages(BooleanSupplier isHeld, Runnable disconnect) {
+    public MissedMessages(
+            BooleanSupplier isHeld,
+            BiPredicate<NodeId, Incarnation> isMember,
+            IntSupplier clusterSize,
+            Runnable disconnect) {
+        this.isMember = isMember;
+        this.clusterSize = clusterSize;
         this.isHeld = isHeld;
         this.disconnect = disconnect;
     }
 
     /** A start of a node has met this one: for the first time, or since it had given it up. */
     public void met(NodeId node, Incarnation start) {
-        if (start.equals(met.put(node, start)) && !isHeld.getAsBoolean()) {
+        Incarnation former = met.put(node, start);
+        if (former == null || isHeld.getAsBoolean()) {
+            return;
+        }
+        if (start.equals(former)) {
             possible = true;
+        } else {
+            restarted.add(node);
         }
     }
 
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
     public void resumed() {
-        if (possible) {
-            possible = false;
+        if (possible || mayBeForgotten()) {
             disconnect.run();
         }
+        possible = false;
+        restarted.clear();
+    }
+
+    /** Whether the restarted and absent nodes could have formed a quorum. */
+    private boolean mayBeForgotten() {
+        long witnesses =
+                met.keySet().stream()
+                        .filter(
+                                node ->
+                                        !restarted.contains(node)
+                                                && isMember.test(node, met.get(node)))
+                        .count();
+        int size = clusterSize.getAsInt();
+        return !restarted.isEmpty() && size - 1 - witnesses > size / 2;
     }
 }

@@ -12,8 +12,14 @@ class MissedMessagesTest {
     private static final NodeId NODE = new NodeId("n1");
 
     private boolean held = true;
+    private boolean witnessIsUp = true;
     private int ended;
-    private final MissedMessages missed = new MissedMessages(() -> held, () -> ended++);
+    private final MissedMessages missed =
+            new MissedMessages(
+                    () -> held,
+                    (node, _) -> node.equals(NODE) || witnessIsUp,
+                    () -> 3,
+                    () -> ended++);
 
     private void meets(int boot) {
         missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L));
@@ -38,12 +44,19 @@ class MissedMessagesTest {
     }
 
     @Test
-    void aNodeThatIsNewHasNotGivenItUp() {
+    void aRestartCountsOnlyIfAQuorumMayHaveForgotten() {
+        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
         held = false;
         meets(1);
         meets(2);
         resume();
         assertEquals(0, ended);
+
+        held = false;
+        witnessIsUp = false;
+        meets(3);
+        resume();
+        assertEquals(1, ended);
     }
 
     /** That one was cut off itself, and answered nobody. */
