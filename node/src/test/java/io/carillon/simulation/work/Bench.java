@@ -138,7 +138,7 @@ final class Bench {
 
     void transferLeader() {
         int next = (leader() + 1) % nodes.size();
-        nodes.transfer(declared.all().getFirst().shard(), next);
+        nodes.transfer(Shards.number(QueueKind.WORK_QUEUE.clientId("q"), Testbed.SHARDS), next);
         await(() -> leader() == next);
     }
 
