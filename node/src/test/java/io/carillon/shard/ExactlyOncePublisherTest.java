@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.store.Spaces;
@@ -249,5 +250,20 @@ class ExactlyOncePublisherTest {
         publisher = TestClient.durable(node, "p");
         publisher.send(publish(1, "x", true), publish(2, "y", false));
         assertEquals(List.of("a=y"), subscriber.takeMessages());
+    }
+
+    @Test
+    void aMessageStoredDuringAReconnectIsNotAnsweredBeforeItsRetransmission() {
+        node = TestNode.start(1, TestNode.SETTINGS);
+        receivers("a");
+        publisher = TestClient.durable(node, "p");
+        publisher.send(publish(1, "x", false));
+        node.shards.execute("p", publisher.channel.attachment(), new Detach(true, -1));
+        node.runWithoutSync();
+        publisher = TestClient.ask(node, "p", TestClient.Options.DURABLE);
+        node.committer.runTurn();
+        assertEquals(List.of(), publisher.take());
+        publisher.send(publish(1, "x", true));
+        assertEquals(List.of("pubrec #1"), publisher.take());
     }
 }

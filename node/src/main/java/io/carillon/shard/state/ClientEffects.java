@@ -86,8 +86,8 @@ public final class ClientEffects implements Effects {
             packets.add(packet);
             return;
         }
-        // A connection that reattaches has a new channel, and repeats its requests.
-        ClientChannel requester = client.channel;
+        // Any later channel, also one that awaits its CONNACK now, repeats the request.
+        ClientChannel requester = client.listening();
         journal.whenDurable(
                 () -> {
                     ClientChannel channel = client.listening();
