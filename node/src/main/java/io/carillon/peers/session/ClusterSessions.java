@@ -72,6 +72,11 @@ public final class ClusterSessions implements SessionOwner {
                 });
     }
 
+    /** The connections of other nodes that this node keeps track of. */
+    int remoteConnections() {
+        return remoteClients.size();
+    }
+
     private boolean serves(int shard) {
         return audit.isSettled(shard);
     }

@@ -160,7 +160,10 @@ final class LocalClients implements LocalLeaderLink.Listener {
             }
             case SessionMessage.Paused _ -> connection.channel().paused();
             case Detached _ -> links.forget(connection);
-            case Close(_, var reason, var cause) -> connection.channel().close(reason, cause);
+            case Close(_, var reason, var cause) -> {
+                forgetIfUnanswered(connection);
+                connection.channel().close(reason, cause);
+            }
         }
     }
 
@@ -218,6 +221,24 @@ final class LocalClients implements LocalLeaderLink.Listener {
                         links.forget(leaderLink.connection());
                     }
                 });
+    }
+
+    @Override
+    @AnyThread
+    public void closed(LocalLeaderLink leaderLink) {
+        loop.execute(
+                () -> {
+                    if (isCurrent(leaderLink)) {
+                        forgetIfUnanswered(leaderLink.connection());
+                    }
+                });
+    }
+
+    /** It will send no detach, and repeating its attach would take over its successor. */
+    private void forgetIfUnanswered(Connection closed) {
+        if (!closed.isAttached()) {
+            links.forget(closed);
+        }
     }
 
     private static boolean isCurrent(LocalLeaderLink leaderLink) {

@@ -31,6 +31,9 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
         void refused(LocalLeaderLink leaderLink, ReasonCode reason, String cause);
 
+        /** The shard has closed the connection. */
+        void closed(LocalLeaderLink leaderLink);
+
         /** That the connection has ended is durable. */
         void detached(LocalLeaderLink leaderLink);
     }
@@ -151,6 +154,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     @AnyThread
     public synchronized void close(ReasonCode reason, String cause) {
         if (!ended) {
+            listener.closed(this);
             connection.channel().close(reason, cause);
         }
     }

@@ -13,6 +13,7 @@ import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of another node, as a shard of this one sees it: what the shard says is carried to
@@ -45,6 +46,9 @@ final class RemoteClientChannel implements ClientChannel {
 
     /** Whether nobody listens any more. */
     boolean gone;
+
+    /** Limits the wait for the detach of a closed connection. */
+    Loop.@Nullable Timer removal;
 
     RemoteClientChannel(
             RemoteClients remoteClients,
@@ -127,7 +131,7 @@ final class RemoteClientChannel implements ClientChannel {
     @AnyThread
     public void close(ReasonCode reason, String cause) {
         loop.execute(
-                () -> remoteClients.tell(this, new SessionMessage.Close(number, reason, cause)));
+                () -> remoteClients.close(this, new SessionMessage.Close(number, reason, cause)));
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteClients {
     private static final long RETRY_MILLIS = 200;
+    private static final long DETACH_MILLIS_MAX = 60_000;
 
     private final Peers peers;
     private final Shards shards;
@@ -200,6 +201,20 @@ final class RemoteClients {
                 outcome == NOT_LEADER ? unknown(channel.number()) : new Detached(channel.number()));
     }
 
+    void close(RemoteClientChannel channel, SessionMessage.Close close) {
+        if (channel.attachment == 0) {
+            finish(channel, close);
+            return;
+        }
+        tell(channel, close);
+        if (!channel.gone && channel.removal == null) {
+            // Its detach may go to another leader, or arrive under another number.
+            channel.removal =
+                    loop.schedule(
+                            DETACH_MILLIS_MAX, () -> finish(channel, unknown(channel.number())));
+        }
+    }
+
     /** The last that a node hears of a connection under its number. */
     void finish(RemoteClientChannel channel, SessionMessage.ToConnection answer) {
         if (!channel.gone) {
@@ -239,6 +254,9 @@ final class RemoteClients {
     }
 
     private void remove(RemoteClientChannel channel) {
+        if (channel.removal != null) {
+            channel.removal.cancel();
+        }
         channel.gone = true;
         broken.remove(channel);
         Map<Long, RemoteClientChannel> ofNode = byNode.get(channel.node());

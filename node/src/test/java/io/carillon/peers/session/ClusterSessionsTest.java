@@ -128,6 +128,34 @@ class ClusterSessionsTest {
     }
 
     @Test
+    void aConnectionReplacedBeforeItsConnackIsNotRepeatedToTheNextLeader() {
+        for (TestNode node : List.of(second, first)) {
+            TestConnection old = TestConnection.ask(node, "c", Options.DURABLE);
+            cluster.runWithoutCommit();
+            TestConnection next = connect(third, "c", Options.DURABLE);
+            assertEquals(ReasonCode.SESSION_TAKEN_OVER, old.closed);
+            move(shardOf("c"), first);
+            cluster.advanceMillis(2_000);
+            assertTrue(next.isIn());
+            next.leave(0);
+            cluster.run();
+            assertEquals(0, first.sessions.remoteConnections());
+        }
+    }
+
+    @Test
+    void aClosedConnectionThatDetachesAtAnotherLeaderIsForgotten() {
+        connect(second, "c", Options.DURABLE);
+        second.hear(shardOf("c"), null);
+        cluster.run();
+        TestConnection.ask(third, "c", Options.DURABLE);
+        cluster.run();
+        move(shardOf("c"), third);
+        cluster.advanceMillis(61_000);
+        assertEquals(0, first.sessions.remoteConnections());
+    }
+
+    @Test
     void onlyTheSameUserTakesOver() {
         TestConnection old = connect(second, "c", Options.TRANSIENT);
         TestConnection other = TestConnection.ask(third, "c", Options.TRANSIENT.user("mallory"));
