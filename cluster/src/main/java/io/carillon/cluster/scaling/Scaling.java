@@ -443,7 +443,12 @@ public final class Scaling {
         }
         Set<NodeId> inSync = new HashSet<>(shard.inSync());
         inSync.add(self());
-        return log.reassign(move.shard(), current.towards(move.to(), inSync));
+        GroupConfiguration next = current.towards(move.to(), inSync).orElse(null);
+        if (next == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("too few of the remaining replicas are in sync"));
+        }
+        return log.reassign(move.shard(), next);
     }
 
     private boolean holdsNothing() {

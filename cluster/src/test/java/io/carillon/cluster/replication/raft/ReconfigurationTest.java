@@ -16,6 +16,7 @@ import io.carillon.cluster.replication.raft.store.StoredReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -317,14 +318,24 @@ class ReconfigurationTest {
         GroupConfiguration now = five.generation();
         List<NodeId> inSync = five.nodes.subList(0, 3).stream().map(node -> node.id).toList();
         List<Voter> wanted = List.of(all.get(0), all.get(3), all.get(4));
-        GroupConfiguration step = now.towards(wanted, inSync);
+        GroupConfiguration step = now.towards(wanted, inSync).orElseThrow();
         assertEquals(2, step.voters().stream().filter(now::names).count());
         List<NodeId> then = step.voters().stream().map(Voter::node).toList();
-        assertEquals(wanted, step.towards(wanted, then).voters());
-        assertEquals(all, now.towards(all, inSync).voters());
+        assertEquals(wanted, step.towards(wanted, then).orElseThrow().voters());
+        assertEquals(all, now.towards(all, inSync).orElseThrow().voters());
         assertEquals(
                 List.of(all.get(0)),
-                now.towards(List.of(all.get(0)), inSync.subList(0, 1)).voters());
+                now.towards(List.of(all.get(0)), inSync.subList(0, 1)).orElseThrow().voters());
+    }
+
+    @Test
+    void aVoterIsNotReplacedWhileTheQuorumNeedsIt() {
+        List<Voter> all = TestGroup.voters(five.nodes);
+        GroupConfiguration now = new GroupConfiguration(1, all.subList(0, 3));
+        List<NodeId> inSync = List.of(all.get(0).node(), all.get(2).node());
+        List<Voter> wanted = List.of(all.get(0), all.get(1), all.get(3));
+        assertEquals(Optional.empty(), now.towards(wanted, inSync));
+        assertEquals(Optional.empty(), now.towards(wanted.reversed(), inSync));
     }
 
     @Test
@@ -332,10 +343,10 @@ class ReconfigurationTest {
         List<Voter> all = TestGroup.voters(five.nodes);
         GroupConfiguration now = new GroupConfiguration(1, all.subList(0, 1));
         List<Voter> wanted = all.subList(1, 2);
-        GroupConfiguration step = now.towards(wanted, List.of(all.get(0).node()));
+        GroupConfiguration step = now.towards(wanted, List.of(all.get(0).node())).orElseThrow();
         assertEquals(all.subList(0, 2), step.voters());
         List<NodeId> inSync = step.voters().stream().map(Voter::node).toList();
-        assertEquals(wanted, step.towards(wanted, inSync).voters());
+        assertEquals(wanted, step.towards(wanted, inSync).orElseThrow().voters());
     }
 
     @Test

@@ -9,8 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The voters of a shard's group. A group never changes its voters; another generation takes over
@@ -32,11 +33,11 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
             throw new IllegalArgumentException("generations count from 1, not " + number);
         }
         int size = voters.size();
-        if (size < 1 || size > VOTERS_MAX || size == 4) {
+        if (!isValidSize(size)) {
             throw new IllegalArgumentException(
                     "a shard has one, two, three or five replicas, not " + size);
         }
-        if (new HashSet<>(voters.stream().map(Voter::node).toList()).size() < size) {
+        if (!hasDistinctNodes(voters)) {
             throw new IllegalArgumentException("a node is named twice: " + voters);
         }
     }
@@ -58,8 +59,9 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
      *
      * @param inSync the nodes of the voters that have all that is committed, the leader's among
      *     them
+     * @return empty if no step is possible until more voters are in sync
      */
-    public GroupConfiguration towards(List<Voter> wanted, Collection<NodeId> inSync) {
+    public Optional<GroupConfiguration> towards(List<Voter> wanted, Collection<NodeId> inSync) {
         GroupConfiguration next = next(wanted);
         List<Voter> step = new ArrayList<>(wanted);
         List<Voter> ready = voters.stream().filter(each -> inSync.contains(each.node())).toList();
@@ -73,10 +75,20 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
                 missing--;
             }
         }
-        if (step.equals(voters)) { // a single one makes room for another: for now there are both
+        if (Set.copyOf(step).equals(Set.copyOf(voters))) { // none can go yet, so only add
             wanted.stream().filter(each -> !names(each)).forEach(step::add);
         }
-        return next(step);
+        return isValidSize(step.size()) && hasDistinctNodes(step)
+                ? Optional.of(next(step))
+                : Optional.empty();
+    }
+
+    private static boolean isValidSize(int size) {
+        return size >= 1 && size <= VOTERS_MAX && size != 4;
+    }
+
+    private static boolean hasDistinctNodes(List<Voter> voters) {
+        return voters.stream().map(Voter::node).distinct().count() == voters.size();
     }
 
     /** Whether the replica is one of the voters. */
