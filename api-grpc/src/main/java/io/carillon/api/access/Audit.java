@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Struct;
 import io.carillon.api.v1.AuditEvent;
+import io.carillon.api.v1.CallPolicy;
 import io.carillon.api.v1.PublishBatchRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -53,9 +53,6 @@ public final class Audit {
     private static final Set<String> SHOWN_LISTS =
             Set.of("groups", "add_groups", "remove_groups", "rules", "topics", "clients");
 
-    private static final Pattern ACCESS_CALLS =
-            Pattern.compile("List|Get|Browse|Watch|Trace|Subscribe|Publish|Check");
-
     /** One list for the process, like the log. */
     private static final List<Consumer<AuditEvent>> LISTENERS = new CopyOnWriteArrayList<>();
 
@@ -89,12 +86,12 @@ public final class Audit {
     }
 
     private static AuditEvent.Kind kindOf(
-            String call, MessageOrBuilder request, Status.Code outcome) {
+            MethodDescriptor<?, ?> method, MessageOrBuilder request, Status.Code outcome) {
         if (outcome == Status.Code.UNAUTHENTICATED || outcome == Status.Code.PERMISSION_DENIED) {
             return AuditEvent.Kind.REFUSAL;
         }
         FieldDescriptor dryRun = request.getDescriptorForType().findFieldByName("dry_run");
-        return ACCESS_CALLS.matcher(call).lookingAt()
+        return Permissions.policy(method).getAudit() == CallPolicy.Audit.ACCESS
                         || (dryRun != null && request.hasField(dryRun))
                 ? AuditEvent.Kind.ACCESS
                 : AuditEvent.Kind.CHANGE;
@@ -106,7 +103,7 @@ public final class Audit {
         String details = describe(request);
         emit(
                 caller,
-                event(kindOf(call, request, end.getCode()), call, details, end.getCode().name()));
+                event(kindOf(method, request, end.getCode()), call, details, end.getCode().name()));
         LOG.atInfo()
                 .addMarker(AUDIT)
                 .setMessage("{} {}")

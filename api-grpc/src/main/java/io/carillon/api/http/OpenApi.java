@@ -8,7 +8,10 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.ExtensionRegistry;
 import io.carillon.api.http.Route.Form;
+import io.carillon.api.v1.CallPolicy;
+import io.carillon.api.v1.PolicyProto;
 import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.web.Responses;
 import java.io.IOException;
@@ -41,8 +44,12 @@ public final class OpenApi {
      *     write
      */
     public static void main(String[] words) throws IOException, DescriptorValidationException {
+        ExtensionRegistry options = ExtensionRegistry.newInstance();
+        PolicyProto.registerAllExtensions(options);
         Schemas schemas =
-                new Schemas(FileDescriptorSet.parseFrom(Files.readAllBytes(Path.of(words[0]))));
+                new Schemas(
+                        FileDescriptorSet.parseFrom(
+                                Files.readAllBytes(Path.of(words[0])), options));
         Path file = Path.of(words[2]);
         Files.createDirectories(file.resolveSibling(""));
         Files.writeString(
@@ -142,7 +149,7 @@ public final class OpenApi {
 
     private String description(Route route, MethodDescriptor call) {
         return switch (route.form()) {
-            case BODY, QUERY, FIELD -> schemas.comment(call);
+            case BODY, QUERY, FIELD -> schemas.comment(call) + " " + role(call);
             case PUBLISH ->
                     "Publishes the body. At QoS 1, the default, and QoS 2 the status 200 means stored, as PUBACK does. Role: admin.";
             case GET_RETAINED ->
@@ -150,6 +157,14 @@ public final class OpenApi {
             case DELETE_RETAINED ->
                     "Deletes the retained message of a topic, by publishing an empty one. Role: admin.";
         };
+    }
+
+    private static String role(MethodDescriptor call) {
+        CallPolicy policy = call.getOptions().getExtension(PolicyProto.policy);
+        String field = policy.getAdminField();
+        return "Role: "
+                + policy.getRole().name().toLowerCase(Locale.ROOT)
+                + (field.isEmpty() ? "." : "; for " + field + ": admin.");
     }
 
     private List<Object> parameters(Route route, Descriptor request) {

@@ -24,6 +24,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -38,10 +39,14 @@ final class AuthInterceptor implements ServerInterceptor {
     /** The header of the current call; empty if it has none. */
     static final Context.Key<String> AUTHORIZATION = Context.key("authorization");
 
+    /** All methods that the server offers. */
+    static final Context.Key<List<MethodDescriptor<?, ?>>> METHODS = Context.key("methods");
+
     private final Login login;
     private final LoginSessions sessions;
     private final RevokedUsers revoked;
     private final AdminCounts counts;
+    private final List<MethodDescriptor<?, ?>> methods;
     private final Consumer<SocketAddress> known;
 
     /**
@@ -52,7 +57,9 @@ final class AuthInterceptor implements ServerInterceptor {
             LoginSessions sessions,
             RevokedUsers revoked,
             AdminCounts counts,
+            List<MethodDescriptor<?, ?>> methods,
             Consumer<SocketAddress> known) {
+        this.methods = methods;
         this.login = login;
         this.sessions = sessions;
         this.revoked = revoked;
@@ -85,8 +92,7 @@ final class AuthInterceptor implements ServerInterceptor {
                 transport.accept(caller);
             }
             AuditedCall<Q, A> audited = new AuditedCall<>(call, caller);
-            return new Requests<>(
-                    next.startCall(audited, headers), authorization, audited, caller, counts);
+            return new Requests<>(next.startCall(audited, headers), authorization, audited, caller);
         } catch (Refused e) {
             if (!isLoginProbe(call, headers)) {
                 counts.unknown().increment();
@@ -143,25 +149,18 @@ final class AuthInterceptor implements ServerInterceptor {
     }
 
     /** Looks at each request before its method does: what it asks for decides on the role. */
-    private static final class Requests<Q, A> extends SimpleForwardingServerCallListener<Q> {
+    private final class Requests<Q, A> extends SimpleForwardingServerCallListener<Q> {
         private final AuditedCall<Q, A> call;
         private final String authorization;
         private final Caller caller;
-        private final AdminCounts counts;
         private Role needed = Role.READ;
         private boolean refused;
 
-        Requests(
-                Listener<Q> method,
-                String authorization,
-                AuditedCall<Q, A> call,
-                Caller caller,
-                AdminCounts counts) {
+        Requests(Listener<Q> method, String authorization, AuditedCall<Q, A> call, Caller caller) {
             super(method);
             this.authorization = authorization;
             this.call = call;
             this.caller = caller;
-            this.counts = counts;
         }
 
         @Override
@@ -188,7 +187,7 @@ final class AuthInterceptor implements ServerInterceptor {
                 permission.require();
                 Context.current()
                         .withValues(CALLER, caller, CallPermission.CURRENT, permission)
-                        .withValue(AUTHORIZATION, authorization)
+                        .withValues(AUTHORIZATION, authorization, METHODS, methods)
                         .run(step);
             } catch (Refused e) {
                 refused = true;

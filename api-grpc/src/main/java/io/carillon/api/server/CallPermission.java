@@ -41,7 +41,7 @@ record CallPermission(
 
     private void check() throws Refused {
         Role role = caller.credentials().currentRole();
-        if (!Permissions.allows(role, method.getFullMethodName(), needed)) {
+        if (!Permissions.allows(role, method, needed)) {
             throw new Refused(
                     Code.PERMISSION_DENIED,
                     "%s has the role %s, and this call of %s needs %s"

@@ -3,10 +3,12 @@ package io.carillon.api.server;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
+import io.carillon.api.access.Permissions;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Answers a call from plain Java: a method that returns the answer, or sends several, and throws
@@ -36,6 +38,11 @@ public final class Reply {
     /** The caller of the current call. */
     public static Caller caller() {
         return AuthInterceptor.CALLER.get();
+    }
+
+    /** The methods that the current caller may call, as SERVICE/METHOD. */
+    public static List<String> grantedCalls() {
+        return Permissions.granted(caller().role(), AuthInterceptor.METHODS.get());
     }
 
     /** Gives the caller one answer. */

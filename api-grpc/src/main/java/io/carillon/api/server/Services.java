@@ -4,6 +4,7 @@ import io.carillon.api.BrokerControl;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.RevokedUsers;
 import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -28,13 +29,7 @@ record Services(
      */
     List<ServerServiceDefinition> behind(Channel socket, ChannelHandler entrance) {
         socket.pipeline().addLast(entrance);
-        AuthInterceptor check =
-                new AuthInterceptor(
-                        login,
-                        sessions,
-                        revoked,
-                        counts,
-                        socket.pipeline()::fireUserEventTriggered);
+
         NodeFanOut nodes = new NodeFanOut(control);
         Stream<BindableService> builtIn =
                 Stream.of(
@@ -53,8 +48,22 @@ record Services(
                         new ImportApi(nodes),
                         new HealthApi(nodes),
                         ProtoReflectionServiceV1.newInstance());
-        return Stream.concat(builtIn, nodeServices.stream())
-                .map(service -> ServerInterceptors.intercept(service, check))
-                .toList();
+        List<ServerServiceDefinition> all =
+                Stream.concat(builtIn, nodeServices.stream())
+                        .map(BindableService::bindService)
+                        .toList();
+        List<MethodDescriptor<?, ?>> methods =
+                all.stream()
+                        .flatMap(each -> each.getServiceDescriptor().getMethods().stream())
+                        .toList();
+        AuthInterceptor check =
+                new AuthInterceptor(
+                        login,
+                        sessions,
+                        revoked,
+                        counts,
+                        methods,
+                        socket.pipeline()::fireUserEventTriggered);
+        return all.stream().map(service -> ServerInterceptors.intercept(service, check)).toList();
     }
 }

@@ -3,7 +3,6 @@ package io.carillon.admin.user;
 import io.carillon.admin.token.UserTokens;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
-import io.carillon.api.access.Permissions;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.AddUserRequest;
@@ -185,7 +184,7 @@ final class UserApi extends UserServiceImplBase {
         return GetCallerResponse.newBuilder()
                 .setName(caller.name())
                 .setRole(caller.role().toString())
-                .addAllCalls(Permissions.granted(caller.role()))
+                .addAllCalls(Reply.grantedCalls())
                 .build();
     }
 }
