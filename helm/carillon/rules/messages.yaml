@@ -98,7 +98,7 @@ groups:
           summary: "The ACL denies messages"
           description: "About {{ $value | printf `%.0f` }} messages were denied in the last 15 minutes. MQTT 3.x and QoS 0 publishers get no error."
           panel: Clients and traffic / Rejected
-          runbook: "Find the client and topic in the log, then correct the topic or the rule."
+          runbook: "Find the client and topic with `carillonctl denials`, then correct the topic or the rule."
 
       - alert: CarillonAcknowledgementsSlow
         expr: >-

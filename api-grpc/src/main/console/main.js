@@ -10,6 +10,7 @@ import { clients } from './pages/clients.js';
 import { connector } from './pages/connector.js';
 import { deadLetters } from './pages/dead-letters.js';
 import { delayed } from './pages/delayed.js';
+import { denials } from './pages/denials.js';
 import { explain } from './pages/explain.js';
 import { groups } from './pages/groups.js';
 import { listeners } from './pages/listeners.js';
@@ -60,6 +61,7 @@ const PAGES = [
   { path: 'changes', title: 'Undo changes', open: changes, needs: 'HistoryService/ListChanges', below: 'users' },
   { path: 'user-import', title: 'Import users', open: userImport, needs: 'UserService/ImportUsers', below: 'users' },
   { path: 'acl', title: 'ACL', open: acl },
+  { path: 'denials', title: 'Denials', open: denials },
   { path: 'bans', title: 'Bans', open: bans },
   { path: 'tokens', title: 'Tokens', open: tokens, needs: 'TokenService/ListTokens' },
   { path: 'listeners', title: 'Listeners', open: listeners },

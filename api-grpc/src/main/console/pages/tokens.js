@@ -25,7 +25,8 @@ export function tokens(view) {
     Name: (each) => name(each.name),
     Role: (each) => html`${each.role}${each.user ? html` as ${name(each.user)}` : ''}`,
     Description: (each) => visible(each.description),
-    Created: (each) => html`${ago(each.created)} by ${visible(each.createdBy)}`,
+    Created: (each) => ago(each.created),
+    'Issued by': (each) => visible([each.createdBy, each.originalIssuer].filter(Boolean).join(' for ')),
     Expires: (each) => {
       if (each.invalidated) return [badge('bad', 'invalid'), ' ', visible(each.invalidated)];
       return each.expired ? badge('bad', 'expired') : expiry(each.expires);

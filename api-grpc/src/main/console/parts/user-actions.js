@@ -1,11 +1,11 @@
 // The dialogs that change a user.
-/** @import { PutUserResponse, User } from 'carillon' */
+/** @import { PutUserResponse, RevokeUserResponse, User } from 'carillon' */
 /** @import { Values } from './forms.js' */
 
 import { call } from '../api.js';
 import { html } from '../toolkit.js';
 import { ask, showSecret } from './dialog.js';
-import { name } from './format.js';
+import { count, name, visible } from './format.js';
 import { checkbox, choice, field, items } from './forms.js';
 import { committed, reviewChange } from './impact.js';
 
@@ -96,6 +96,11 @@ export async function toggleUser(user) {
     : reviewChange(html`Disable ${name(user.name)}?`, update, 'User disabled.');
 }
 
+/** @param {RevokeUserResponse} done */
+const effect = (done) =>
+  `${count(done.connections)} MQTT connections and ${count(done.consoleSessions)} console sessions. ` +
+  `Matched: ${done.matched.join(', ') || 'nothing'}. API tokens: ${visible(done.tokens.join(', ')) || 'none'}.`;
+
 /** @param {string} [user] asked for if absent: users of certificates and JWTs need not be stored */
 export function revokeUser(user) {
   const fields = [
@@ -103,6 +108,7 @@ export function revokeUser(user) {
     field('Reason', 'reason'),
     checkbox('Also delete its sessions and queued messages', 'sessions'),
     checkbox('Also delete its retained messages', 'retained'),
+    checkbox('Dry run: only show what it would close', 'dryRun'),
   ];
   const question = html`Lock out ${user ? name(user) : 'a user'}, however it authenticates? Its API tokens, wills and delayed messages are lost permanently.`;
   return ask('Revoke', question, fields, async (get) => {
@@ -111,8 +117,10 @@ export function revokeUser(user) {
       reason: get('reason'),
       deleteSessions: !!get('sessions'),
       deleteRetained: !!get('retained'),
+      dryRun: !!get('dryRun'),
     };
-    return committed('User revoked.', await call('RevocationService/RevokeUser', request, 300_000));
+    const done = await call('RevocationService/RevokeUser', request, 300_000);
+    return committed(`${request.dryRun ? 'Dry run. Would close' : 'User revoked. Closed'} ${effect(done)}`, done);
   });
 }
 

@@ -127,6 +127,9 @@ export function managementTests(plant, open) {
     await confirm(tab, 'Revoke', { Reason: MARKUP });
     await disconnected;
     await sees(rowOf(tab, 'stolen'), 'locked out');
+    await assert.rejects(connect('stolen', secret));
+    await sees(rowOf(await open('denials?search=stolen'), 'stolen'), 'is revoked');
+    await tab.bringToFront();
     await follow(tab, 'Revoked users');
     await press(rowOf(tab, 'admin-token').filter({ hasText: 'stolen' }), 'Reinstate');
     await confirm(tab, 'Reinstate');

@@ -38,7 +38,7 @@ public final class BanService extends BanServiceImplBase {
 
     /** Handles the changes that nodes at feature level 1 send. */
     public static void register(Handlers handlers, Bans bans) {
-        handlers.onCommand(TakeBan.class, change -> apply(bans, change, false));
+        handlers.onCommand(TakeBan.class, change -> apply(bans, change));
     }
 
     @Override
@@ -85,6 +85,7 @@ public final class BanService extends BanServiceImplBase {
                         .setKind(io.carillon.api.v1.Ban.Kind.valueOf(ban.kind().toString()))
                         .setValue(ban.value())
                         .setReason(ban.reason())
+                        .setExemptsAdmins(ban.exemptsAdmins())
                         .setSince(AdminViews.time(ban.sinceMillis()));
         if (ban.untilMillis() != Ban.FOREVER) {
             described.setUntil(AdminViews.time(ban.untilMillis()));
@@ -100,18 +101,21 @@ public final class BanService extends BanServiceImplBase {
         }
         TakeBan change =
                 TakeBan.newBuilder()
-                        .setBan(ban)
+                        .setBan(
+                                ban.toBuilder()
+                                        .setExemptsAdmins(Reply.caller().role() != Role.ADMIN))
                         .setNowMillis(System.currentTimeMillis())
                         .setLift(lift)
                         .build();
         return bans.isReplicated()
-                ? apply(bans, change, Reply.caller().role() != Role.ADMIN)
+                ? apply(bans, change)
                 : nodes.ask(change).understood().refusals().keySet();
     }
 
-    private static List<String> apply(Bans bans, TakeBan change, boolean exemptsAdmins)
-            throws Refused {
-        Ban ban = parse(change.getBan(), change.getNowMillis()).exemptingAdmins(exemptsAdmins);
+    private static List<String> apply(Bans bans, TakeBan change) throws Refused {
+        Ban ban =
+                parse(change.getBan(), change.getNowMillis())
+                        .exemptingAdmins(change.getBan().getExemptsAdmins());
         BanResource.record(bans, ban, change.getLift());
         if (!change.getLift()) {
             return MetadataCalls.await(bans.add(ban));

@@ -26,6 +26,7 @@ import io.carillon.admin.health.NodeChecklist;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.inspect.AuditTrail;
 import io.carillon.admin.inspect.InspectionService;
+import io.carillon.admin.inspect.NodeDenials;
 import io.carillon.admin.inspect.NodeEndpoints;
 import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.ImportReceipts;
@@ -45,6 +46,7 @@ import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.undo.BanResource;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.admin.user.AccessAdmin;
+import io.carillon.admin.user.UserLogins;
 import io.carillon.admission.OfflineAccess;
 import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.Audit;
@@ -159,6 +161,7 @@ record AdminApi(
                                 config.get(AdminConfig.UNDO_RETENTION)));
         AdminServer server = serveGrpc(control, handlers, changes, parts);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
+        UserLogins.register(handlers, connections.admin(), server::loginsOf);
         core.metadata()
                 .watch(
                         AccessTables.REVOCATIONS,
@@ -427,6 +430,7 @@ record AdminApi(
         var meter = new TrafficMeter(name(), metrics, core.deliveryLoops(), watchers, timer);
         handlers.on(ReadTrace.class, new Traces(name(), watchers, timer)::read);
         handlers.on(MeasureTraffic.class, meter::measure);
+        new NodeDenials(name(), connections.admin()).register(handlers);
         handlers.on(GetHistoryRequest.class, _ -> history.history());
     }
 

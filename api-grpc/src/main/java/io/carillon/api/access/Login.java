@@ -8,6 +8,8 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,6 +121,21 @@ public record Login(
                 address,
                 () -> roleOf(digest, holder),
                 publisher);
+    }
+
+    /** The settings that give this name a role. */
+    public List<String> settingsNaming(String name) {
+        List<String> settings = new ArrayList<>();
+        if (users.roles().containsKey(name)) {
+            settings.add("admin.users");
+        }
+        if (certificates.containsKey(name)) {
+            settings.add("admin.tls.clients");
+        }
+        if (tokens.filter(file -> file.hasName(name)).isPresent()) {
+            settings.add("admin.tokens");
+        }
+        return settings;
     }
 
     /** True for a call from this host, and not for one that a proxy here passes on. */

@@ -58,6 +58,10 @@ public final class TokenFile {
         return Optional.ofNullable(current().get(sha256(token)));
     }
 
+    boolean hasName(String name) {
+        return current().values().stream().anyMatch(holder -> holder.name().equals(name));
+    }
+
     /** The digest that stands for a token in the file. */
     public static String sha256(String token) {
         try {

@@ -58,6 +58,7 @@ final class PlainRoutes {
                     query(GET, "queues/{clientId}", "ClientService/ListQueue"),
                     query(DELETE, "queues/{clientId}", "ClientService/PurgeQueue"),
                     query(GET, "explain", "DiagnosisService/Explain"),
+                    query(GET, "denials", "DiagnosisService/ListDenials"),
                     query(GET, "trace", "DiagnosisService/Trace"),
                     query(GET, "cluster", "ClusterService/GetCluster"),
                     query(POST, "cluster/finalize", "ClusterService/FinalizeUpgrade"),

@@ -1,9 +1,11 @@
 package io.carillon.api.server;
 
 import io.carillon.api.BrokerControl;
+import io.carillon.api.access.Caller;
 import io.carillon.api.access.LocalToken;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.TokenFile;
+import io.carillon.api.between.FoundLogins;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.http.HttpSettings;
 import io.carillon.api.web.HttpServers;
@@ -152,6 +154,17 @@ public final class AdminServer implements AutoCloseable {
     /** Reloads the files of admin.tls. If one is invalid, the previous ones stay in use. */
     public LoadedCertificates reloadCertificates() throws IOException {
         return certificates.reload();
+    }
+
+    /** A name's console sessions and roles on this node. */
+    public FoundLogins loginsOf(String user) {
+        List<Caller> callers = services.sessions().callers(user::equals);
+        FoundLogins.Builder found =
+                FoundLogins.newBuilder()
+                        .setConsoleSessions(callers.size())
+                        .addAllSettings(services.login().settingsNaming(user));
+        callers.forEach(caller -> found.addNames(caller.name()).addAllNames(caller.aliases()));
+        return found.build();
     }
 
     public LoginSessions loginSessions() {

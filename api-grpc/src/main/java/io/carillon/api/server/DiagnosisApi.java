@@ -7,6 +7,8 @@ import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.History;
+import io.carillon.api.v1.ListDenialsRequest;
+import io.carillon.api.v1.ListDenialsResponse;
 import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.api.v1.TopFrame;
@@ -69,5 +71,20 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
                                             .toList())
                             .build();
                 });
+    }
+
+    @Override
+    public void listDenials(
+            ListDenialsRequest request, StreamObserver<ListDenialsResponse> caller) {
+        Reply.one(caller, () -> denials(request));
+    }
+
+    private ListDenialsResponse denials(ListDenialsRequest request) {
+        var responses = nodes.ask(request);
+        return NewestDenials.of(
+                        responses.answers().values().stream()
+                                .flatMap(each -> each.getDenials().getDenialsList().stream()))
+                .addAllMissingNodes(responses.refusals().keySet())
+                .build();
     }
 }

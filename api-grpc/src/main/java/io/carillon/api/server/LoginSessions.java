@@ -89,6 +89,15 @@ public final class LoginSessions {
                                         session.caller.name(), session.caller.aliases()));
     }
 
+    /** The callers of the sessions that revoking these users would end. */
+    synchronized List<Caller> callers(RevokedUsers users) {
+        return sessions.values().stream()
+                .filter(session -> clock.instant().isBefore(session.expires))
+                .map(session -> session.caller)
+                .filter(caller -> users.coversCaller(caller.name(), caller.aliases()))
+                .toList();
+    }
+
     static boolean isSession(String authorization) {
         return BEARER.matcher(authorization).matches();
     }

@@ -52,7 +52,7 @@ final class MessageWarnings {
                                 .increase(ofMinutes(15))
                                 .above(0),
                         "Messages that the ACL denied in the last 15 minutes: {value}. MQTT 3.x and QoS 0 publishers get no error.",
-                        "Find the client and topic in the log, then correct the topic or the rule."),
+                        "Find the client and topic with carillonctl denials, then correct the topic or the rule."),
                 warning(
                         "CarillonQos0Dropped",
                         metric("carillon_dropped_total", "cause", "slow-reader", "no-leader-qos0")

@@ -237,7 +237,9 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
     }
 
     private ApiToken describe(StoredToken stored) {
+        String first = UserTokens.originalIssuer(stored).stream().findFirst().orElse("");
         return stored.getToken().toBuilder()
+                .setOriginalIssuer(first.equals(stored.getToken().getCreatedBy()) ? "" : first)
                 .setExpired(StoredTokens.isExpired(stored.getToken(), clock))
                 .build();
     }

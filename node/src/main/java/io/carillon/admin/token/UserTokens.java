@@ -88,6 +88,15 @@ public record UserTokens(MetadataStore store) {
                 .toList();
     }
 
+    /** All names under which a person has issued tokens. */
+    public Stream<String> issuerNames(String user) {
+        RevokedUsers person = user::equals;
+        return all().stream()
+                .map(UserTokens::originalIssuer)
+                .filter(names -> names.stream().anyMatch(person::coversCaller))
+                .flatMap(List::stream);
+    }
+
     /** Deletes them below feature level 3, where other nodes would ignore the mark. */
     public void invalidate(List<ApiToken> tokens, String cause) throws Refused {
         for (ApiToken token : tokens) {

@@ -86,7 +86,11 @@ public record AccessAdmin(
         return List.of(
                 new ApplyApi(users.users(), dryRuns, users.ruleWarnings()),
                 new UserApi(nodes, users),
-                new RevocationApi(stored.store(), users.users(), purge),
+                new RevocationApi(
+                        stored.store(),
+                        users.users(),
+                        purge,
+                        new UserLogins(nodes, stored.policy()::isRevoked)),
                 new GroupApi(rows, users.ruleWarnings()),
                 new AclApi(nodes, new AclChanges(rows, users, config, acls.files())));
     }

@@ -31,6 +31,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The gRPC service for revocations. The committed row locks the user out; the cleanup follows it.
@@ -40,8 +41,10 @@ final class RevocationApi extends RevocationServiceImplBase {
     private final UserRepository users;
     private final UserPurge purge;
     private final UserTokens tokens;
+    private final UserLogins logins;
 
-    RevocationApi(MetadataStore store, UserRepository users, UserPurge purge) {
+    RevocationApi(MetadataStore store, UserRepository users, UserPurge purge, UserLogins logins) {
+        this.logins = logins;
         this.store = store;
         this.users = users;
         this.purge = purge;
@@ -88,8 +91,10 @@ final class RevocationApi extends RevocationServiceImplBase {
         Optional<Revocation> before = read(name).map(RevocationApi::decode);
         Revocation revocation = describe(request, before);
         RevokeUserResponse.Builder done = RevokeUserResponse.newBuilder().setRevocation(revocation);
+        // Before the commit closes them.
+        UserLogins.Found open = logins.find(name);
         if (request.getDryRun()) {
-            return cleanUp(request, done);
+            return cleanUp(request, open, done);
         }
         done.addAllLaggingNodes(
                 MetadataCalls.await(
@@ -100,7 +105,7 @@ final class RevocationApi extends RevocationServiceImplBase {
                                                 revocation.toByteArray())))
                         .laggingNodes());
         try {
-            return cleanUp(request, done);
+            return cleanUp(request, open, done);
         } catch (Refused e) {
             throw new Refused(
                     e.code(),
@@ -132,7 +137,8 @@ final class RevocationApi extends RevocationServiceImplBase {
                 : first.toBuilder().setReason(request.getReason()).build();
     }
 
-    private RevokeUserResponse cleanUp(RevokeUserRequest request, RevokeUserResponse.Builder done)
+    private RevokeUserResponse cleanUp(
+            RevokeUserRequest request, UserLogins.Found open, RevokeUserResponse.Builder done)
             throws Refused {
         String name = request.getName();
         boolean dryRun = request.getDryRun();
@@ -150,12 +156,34 @@ final class RevocationApi extends RevocationServiceImplBase {
         if (request.getDeleteRetained()) {
             done.setDeletedRetained(purge.run(name, Part.RETAINED, dryRun));
         }
-        if (!users.read(name).exists() && users.listenerFileOf().apply(name).isEmpty()) {
+        reportMatches(name, open, done);
+        return done.build();
+    }
+
+    private void reportMatches(String name, UserLogins.Found open, RevokeUserResponse.Builder done)
+            throws Refused {
+        if (users.row(name).isPresent()) {
+            done.addMatched("stored users");
+        }
+        if (!users.fileHashes(name).isEmpty() || !users.listenerFileOf().apply(name).isEmpty()) {
+            done.addMatched("password file");
+        }
+        if (done.getMatchedCount() == 0) {
             done.addWarnings(
                     name
-                            + " is neither stored nor in auth.passwords.file; unless it authenticates in another way, check the spelling");
+                            + " is neither stored nor in auth.passwords.file; unless it authenticates in another way, check the spelling"
+                            + (open.logins().getConnections() > 0
+                                    ? ""
+                                    : ". No MQTT client is connected under this name; a JWT names its user by the claim sub by default"));
         }
-        return done.build();
+        if (done.getTokensCount() > 0) {
+            done.addMatched("API tokens");
+        }
+        logins.report(open, done);
+        logins.reportOtherNames(
+                name,
+                Stream.concat(open.logins().getNamesList().stream(), tokens.issuerNames(name)),
+                done);
     }
 
     private ReinstateUserResponse reinstate(String name) throws Refused {

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.carillon.logging.LogLevels;
 import io.carillon.testing.TokenIssuer;
+import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -122,6 +123,7 @@ final class AdminProviderTest extends AccessFixture {
     void deletingAnIntermediateTokenDoesNotHideTheIssuer() throws Exception {
         String last = issue("last", issue("first", provider.sign(person("admins"))));
         command("revoked", "token revoke first");
+        command("token:first for sso:ana", "token list");
         command("last", "user revoke id-7");
         assertEquals(401, caller(last).status());
     }
@@ -163,6 +165,29 @@ final class AdminProviderTest extends AccessFixture {
         } finally {
             LogLevels.set("io.carillon.api", "");
             LogLevels.set("io.carillon.api.server.Audit", "");
+        }
+    }
+
+    @Test
+    void aRevocationReportsWhatItClosesAndWhatItMisses() throws Exception {
+        assertEquals(200, signOn(provider::sign).status());
+        try (UserClient laptop =
+                new UserClient(
+                        mqtt(),
+                        "laptop",
+                        "ana",
+                        provider.sign(person("admins").audience("mqtt")),
+                        0,
+                        null)) {
+            command(
+                    "Would close 1 console sessions and 1 MQTT connections: laptop",
+                    "user revoke id-7 --dry-run");
+            String byName = ctl.run("user", "revoke", "ana");
+            assertTrue(byName.contains("Closed 1 console sessions and 0 MQTT connections"), byName);
+            assertTrue(byName.matches("(?s).*as id-7.*1 connected.*"), byName);
+            assertTrue(laptop.publishes("a"));
+            command("Closed 0 console sessions and 1 MQTT connections", "user revoke id-7");
+            laptop.expectRevoked();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.carillon.admin.http;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,8 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** An operator can see what was denied, and whom a rule is for. */
@@ -42,6 +45,29 @@ final class DenialsTest extends AccessFixture {
             assertFalse(explain("d/pmup&publisher=p").contains("denied"));
             assertFalse(explain("d/pmup").contains("denied"));
         }
+    }
+
+    @Test
+    void denialsOutliveTheirConnections() throws Exception {
+        startWith("rules: [{allow: all, topics: a}]");
+        try (UserClient pump = connect("pump", device("pump"))) {
+            assertFalse(pump.publishes("b"));
+            assertFalse(pump.subscribes("c/#"));
+            assertFalse(pump.publishes("b"));
+        }
+        assertTrue(login("pump", "wrong").isError());
+        assertEquals(
+                Set.of("publish pump b 2", "subscribe pump c/# 1", "connect pump  1"),
+                Set.copyOf(
+                        rows(
+                                ok("GET denials", ""),
+                                "denials",
+                                "action",
+                                "user",
+                                "topic",
+                                "times")));
+        assertEquals(List.of("c/#"), rows(ok("GET denials?search=C/", ""), "denials", "topic"));
+        command("publish +b +.*no rule", "denials");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.ListRevocationsRequest;
@@ -10,6 +11,7 @@ import io.carillon.api.v1.Revocation;
 import io.carillon.api.v1.RevocationServiceGrpc;
 import io.carillon.api.v1.RevokeUserRequest;
 import io.carillon.api.v1.RevokeUserResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,7 +59,9 @@ final class RevocationCommands {
                 description = "Keep the API tokens that it has issued as an admin.")
         boolean keepIssuedTokens;
 
-        @Option(names = "--dry-run", description = "Change nothing; count what would be removed.")
+        @Option(
+                names = "--dry-run",
+                description = "Change nothing; show what would be closed and removed.")
         boolean dryRun;
 
         @Option(
@@ -87,17 +91,37 @@ final class RevocationCommands {
                     .done(
                             done,
                             "%s %d pending wills, %d delayed messages, %d sessions, %d retained messages. API tokens: %s."
-                                    .formatted(
-                                            dryRun
-                                                    ? "Dry run. Would remove"
-                                                    : "User " + name + " is revoked. Removed",
-                                            done.getWills(),
-                                            done.getDelayedMessages(),
-                                            done.getDeletedSessions(),
-                                            done.getDeletedRetained(),
-                                            done.getTokensCount() == 0
-                                                    ? "none"
-                                                    : String.join(", ", done.getTokensList())));
+                                            .formatted(
+                                                    dryRun
+                                                            ? "Dry run. Would remove"
+                                                            : "User "
+                                                                    + name
+                                                                    + " is revoked. Removed",
+                                                    done.getWills(),
+                                                    done.getDelayedMessages(),
+                                                    done.getDeletedSessions(),
+                                                    done.getDeletedRetained(),
+                                                    listed(done.getTokensList()))
+                                    + closed(done));
+        }
+
+        private String closed(RevokeUserResponse done) {
+            if (done.getMatchedCount() == 0) {
+                return ""; // the warnings say so; an older node reports no matches
+            }
+            return "%nMatched: %s.%n%s %d console sessions and %d MQTT connections%s."
+                    .formatted(
+                            listed(done.getMatchedList()),
+                            dryRun ? "Would close" : "Closed",
+                            done.getConsoleSessions(),
+                            done.getConnections(),
+                            done.getConnections() == 0
+                                    ? ""
+                                    : ": " + listed(done.getClientIdsList()));
+        }
+
+        private static String listed(List<String> names) {
+            return names.isEmpty() ? "none" : Cell.printable(String.join(", ", names));
         }
     }
 

@@ -36,6 +36,7 @@ final class Subcommands {
         ALL.put("subscribe", SubscribeCommand::new);
         ALL.put("doctor", DoctorCommand::new);
         ALL.put("explain", ExplainCommand::new);
+        ALL.put("denials", DenialsCommand::new);
         ALL.put("trace", TraceCommand::new);
         ALL.put("top", TopCommand::new);
         ALL.put("config", ConfigCommand::new);

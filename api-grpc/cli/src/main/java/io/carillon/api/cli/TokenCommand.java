@@ -108,7 +108,10 @@ final class TokenCommand {
                     token.getUser(),
                     expiry(token),
                     Texts.time(token.getCreated()),
-                    token.getCreatedBy(),
+                    token.getCreatedBy()
+                            + (token.getOriginalIssuer().isEmpty()
+                                    ? ""
+                                    : " for " + token.getOriginalIssuer()),
                     token.getDescription());
         }
         if (table.isEmpty() && ctl.out().isForPeople()) {

@@ -1,0 +1,62 @@
+package io.carillon.admin.inspect;
+
+import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Handlers;
+import io.carillon.api.server.NewestDenials;
+import io.carillon.api.v1.ClientDenial;
+import io.carillon.api.v1.ListDenialsRequest;
+import io.carillon.api.v1.ListDenialsResponse;
+import io.carillon.net.ConnectionAdmin;
+import io.carillon.net.connection.DenialHistory;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Lists this node's rejected logins and denied operations. */
+public record NodeDenials(String node, ConnectionAdmin connections) {
+    public void register(Handlers handlers) {
+        handlers.on(ListDenialsRequest.class, this::list);
+    }
+
+    private ListDenialsResponse list(ListDenialsRequest request) {
+        String text = request.getSearch().toLowerCase(Locale.ROOT);
+        return NewestDenials.of(
+                        connections.denials().stream()
+                                .map(this::describe)
+                                .filter(each -> contains(each, text)))
+                .build();
+    }
+
+    private ClientDenial describe(DenialHistory.Entry entry) {
+        DenialHistory.Attempt attempt = entry.attempt();
+        String action =
+                switch (attempt.action()) {
+                    case CONNECT -> "connect";
+                    case PUBLISH -> "publish";
+                    case SUBSCRIBE -> "subscribe";
+                    case UNSUBSCRIBE -> "unsubscribe";
+                    case WILL -> "will";
+                };
+        return ClientDenial.newBuilder()
+                .setTime(AdminViews.time(entry.lastMillis()))
+                .setNode(node)
+                .setAction(action)
+                .setClientId(attempt.clientId())
+                .setUser(attempt.user())
+                .setTopic(attempt.topic())
+                .setAddress(entry.details().address())
+                .setCause(entry.details().cause())
+                .setTimes(entry.times())
+                .build();
+    }
+
+    private static boolean contains(ClientDenial denial, String text) {
+        return Stream.of(
+                        denial.getAction(),
+                        denial.getClientId(),
+                        denial.getUser(),
+                        denial.getAddress(),
+                        denial.getTopic(),
+                        denial.getCause())
+                .anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(text));
+    }
+}
