@@ -57,9 +57,10 @@ async function undo(request) {
     },
     '',
   );
+  const warnings = [...plan.warnings.slice(0, 10), ...plan.notices.slice(0, 10)];
   const question = html`<h2>Undo this change?</h2>
     <p>Entries to revert: ${count(plan.reverted)}. Skipped: ${count(plan.skipped)}.</p>
-    ${plan.warnings.slice(0, 10).map((each) => html`<p class="notice warn">${visible(each)}</p>`)} ${entries}`;
+    ${warnings.map((each) => html`<p class="notice warn">${visible(each)}</p>`)} ${entries}`;
   return ask('Undo', question, [], async () => {
     const done = await call(UNDO, request, UNDO_MILLIS_MAX);
     return `Entries reverted: ${count(done.reverted)}. Skipped: ${count(done.skipped)}.`;

@@ -375,6 +375,7 @@ for (const [colorScheme, width] of [
       sinks: 'cloud',
       sink: 'Database URL',
       listeners: 'expires in',
+      denials: 'Rejected logins',
       audit: 'PutSink',
       users: 'password file',
       'acl?group=presses': 'Conditions',

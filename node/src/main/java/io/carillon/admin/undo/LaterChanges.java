@@ -3,6 +3,7 @@ package io.carillon.admin.undo;
 import com.google.protobuf.ByteString;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.UndoChangeRequest;
+import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredUser;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What happened after a change that the current values no longer show. Reads the journal once, when
@@ -20,12 +22,18 @@ public final class LaterChanges {
     private static final int REMEMBERED_MAX = 50_000;
 
     private static final List<Section> SECTIONS =
-            List.of(Section.USERS, Section.PASSWORD_FILE, Section.TOKENS, Section.GROUPS);
+            List.of(
+                    Section.USERS,
+                    Section.PASSWORD_FILE,
+                    Section.TOKENS,
+                    Section.GROUPS,
+                    Section.ACL);
 
     private final Journal journal;
     private final UndoChangeRequest request;
     private final Set<String> superseded = new HashSet<>();
     private final Set<String> deletedRestrictions = new HashSet<>();
+    private final LaterRules rules = new LaterRules();
     private boolean loaded;
 
     LaterChanges(Journal journal, UndoChangeRequest request) {
@@ -48,6 +56,13 @@ public final class LaterChanges {
     public boolean lostRestrictions(String group) throws Refused {
         load();
         return deletedRestrictions.contains(group);
+    }
+
+    /** Another entry whose new allow rules match, and may apply to the clients of this one. */
+    public Optional<String> entryAllowing(Edit shared, Predicate<List<RuleSpec>> matches)
+            throws Refused {
+        load();
+        return rules.find(shared, matches);
     }
 
     private void load() throws Refused {
@@ -74,6 +89,10 @@ public final class LaterChanges {
 
     private void note(Edit later, Optional<Edit> own) {
         ByteString old = own.map(Edit::before).orElse(ByteString.EMPTY);
+        rules.note(later, old);
+        if (later.section() == Section.ACL) {
+            return;
+        }
         if (later.section() == Section.GROUPS) {
             if (old.isEmpty() || !own.orElseThrow().after().isEmpty()) {
                 noteGroup(later);

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** How the entries of one section are reverted. Calls block. */
 public interface Resource {
+    String WIDENS_FOR_ALL =
+            "the undo widens access for all users, including any that were added after the change";
+
     Section section();
 
     /** The stored value of each entry; empty if it does not exist. */
@@ -28,6 +31,11 @@ public interface Resource {
     /** The value after the undo. */
     default ByteString revert(Reversal reversal) throws Refused {
         return reversal.exact();
+    }
+
+    /** An effect beyond the entry, such as on users whose creation was not recorded. */
+    default Optional<String> notice(Edit undo) {
+        return Optional.empty();
     }
 
     /** The value with the restrictions of an edit, but without its grants. */

@@ -21,6 +21,10 @@ final class UndoReport {
 
     void add(Resource resource, Edit edit) throws Refused {
         response.setReverted(response.getReverted() + 1);
+        if (response.getNoticesCount() < LISTED_MAX) {
+            resource.notice(edit)
+                    .ifPresent(text -> response.addNotices(edit.entry() + ": " + text));
+        }
         if (response.getEntriesCount() < LISTED_MAX && bytes < LISTED_BYTES_MAX) {
             bytes += edit.before().size() + (long) edit.after().size();
             response.addEntriesBuilder()

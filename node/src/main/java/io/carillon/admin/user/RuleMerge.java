@@ -47,15 +47,18 @@ final class RuleMerge {
      * Whether the merged rules may permit something that neither the old nor the current ones do.
      */
     static boolean widens(List<RuleSpec> before, List<RuleSpec> now, List<RuleSpec> merged) {
-        List<RuleSpec> liftedByUndo = only(false, now, merged);
-        return overlap(liftedByUndo, gains(before, merged))
-                || overlap(only(false, before, merged), gains(now, merged));
+        return overlap(lifted(now, merged), gains(before, merged))
+                || overlap(lifted(before, merged), gains(now, merged));
+    }
+
+    /** The removed deny rules. */
+    static List<RuleSpec> lifted(List<RuleSpec> from, List<RuleSpec> to) {
+        return only(false, from, to);
     }
 
     /** The added allow rules and the removed deny rules. */
     static List<RuleSpec> gains(List<RuleSpec> from, List<RuleSpec> to) {
-        return Stream.concat(only(true, to, from).stream(), only(false, from, to).stream())
-                .toList();
+        return Stream.concat(only(true, to, from).stream(), lifted(from, to).stream()).toList();
     }
 
     private static List<RuleSpec> only(
@@ -66,7 +69,7 @@ final class RuleMerge {
                 .toList();
     }
 
-    private static boolean overlap(List<RuleSpec> some, List<RuleSpec> others) {
+    static boolean overlap(List<RuleSpec> some, List<RuleSpec> others) {
         return filters(some) * filters(others) > PAIRS_MAX
                 || some.stream()
                         .anyMatch(one -> others.stream().anyMatch(other -> overlap(one, other)));

@@ -16,6 +16,7 @@ import io.carillon.auth.stored.StoredGroup;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
 import java.util.List;
+import java.util.Optional;
 
 /** Reverts the global rules, or groups. */
 record RulesResource(MetadataStore store, boolean global) implements Resource {
@@ -35,10 +36,37 @@ record RulesResource(MetadataStore store, boolean global) implements Resource {
     }
 
     @Override
-    public ByteString revert(Reversal reversal) {
-        if (!global && !reversal.isUpdate()) {
-            return reversal.exact();
+    public ByteString revert(Reversal reversal) throws Refused {
+        ByteString reverted = global || reversal.isUpdate() ? merge(reversal) : reversal.exact();
+        List<RuleSpec> lifted =
+                RuleMerge.lifted(decode(reversal.current()).rules(), decode(reverted).rules());
+        if (lifted.isEmpty()) {
+            return reverted;
         }
+        Optional<String> limited =
+                reversal.later()
+                        .entryAllowing(reversal.edit(), added -> RuleMerge.overlap(lifted, added));
+        return limited.isEmpty()
+                ? reverted
+                : reversal.skip(
+                        "its deny rules may limit a later allow rule of "
+                                + limited.get()
+                                + "; remove that rule first, or edit the entry directly");
+    }
+
+    @Override
+    public Optional<String> notice(Edit undo) {
+        if (RuleMerge.gains(effective(decode(undo.before())), effective(decode(undo.after())))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                global
+                        ? WIDENS_FOR_ALL
+                        : "the undo widens access for all members, including any that joined after the change");
+    }
+
+    private static ByteString merge(Reversal reversal) {
         StoredGroup before = decode(reversal.edit().before());
         StoredGroup after = decode(reversal.edit().after());
         StoredGroup now = decode(reversal.current());

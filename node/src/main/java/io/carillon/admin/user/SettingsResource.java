@@ -13,6 +13,7 @@ import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredSettings;
 import io.carillon.metadata.MetadataStore;
 import java.util.List;
+import java.util.Optional;
 
 /** Reverts the access settings. */
 record SettingsResource(MetadataStore store) implements Resource {
@@ -39,6 +40,13 @@ record SettingsResource(MetadataStore store) implements Resource {
         return encode(
                 Reversal.field(before.denyAnonymous(), after.denyAnonymous(), now.denyAnonymous()),
                 Reversal.field(before.denyByDefault(), after.denyByDefault(), now.denyByDefault()));
+    }
+
+    @Override
+    public Optional<String> notice(Edit undo) {
+        return decode(undo.before()).denyByDefault() && !decode(undo.after()).denyByDefault()
+                ? Optional.of(WIDENS_FOR_ALL)
+                : Optional.empty();
     }
 
     @Override

@@ -231,6 +231,41 @@ final class UndoTest {
     }
 
     @Test
+    void aSharedDenyRuleStaysWhileItLimitsALaterAllowRule() throws IOException {
+        String guarded =
+                id(
+                        apply(
+                                0,
+                                "2 changes",
+                                "{groups: {g: {rules: [{deny: all, topics: [g/keys]}]}}, acl: {rules: [{deny: all, topics: [x/keys]}]}}",
+                                ""));
+        apply(0, "1 change", "users: {outsider: {rules: [{allow: all, topics: ['g/#']}]}}", "");
+        http("POST users", "{name: late, groups: [g], generateSecret: true}");
+        run(0, "Would revert 2", "undo --dry-run " + guarded);
+        run(0, "added", "acl allow publish +/keys --user late");
+        run(
+                1,
+                "acl.rules: its deny.*users.late.*groups.g: its deny.*users.late",
+                "undo " + guarded);
+        apply(0, "1 change", "users: {late: {groups: [g]}}", "");
+        run(0, "acl.rules: the undo widens.*groups.g: the undo widens", "undo " + guarded);
+    }
+
+    @Test
+    void onlyAnUndoThatWidensAccessWarns() throws IOException {
+        String closed =
+                id(
+                        apply(
+                                0,
+                                "2 changes",
+                                "{groups: {g: {disabled: true}}, access: {denyByDefault: true}}",
+                                ""));
+        run(0, "all users.*all members", "undo --dry-run " + closed);
+        String opened = id(run(0, "all users.*all members", "undo " + closed));
+        assertFalse(run(0, "Reverted 2", "undo " + opened).contains("widens"));
+    }
+
+    @Test
     void aTokenReturnsOnlyWithItsOwnUser() throws IOException {
         apply(
                 0,

@@ -69,6 +69,7 @@ final class UndoCommand implements Callable<Integer> {
             }
         }
         done.getWarningsList().forEach(each -> ctl.out().note("Skipped " + Cell.printable(each)));
+        done.getNoticesList().forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
         ctl.out().done(done, summary(done));
         return done.getSkipped() == 0 || dryRun ? 0 : 1;
     }
