@@ -31,11 +31,13 @@ tests:
     promql_expr_test:
       - eval_time: 5m
         expr: ALERTS{alertstate="firing"}
-        exp_samples: []
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonPublishesDenied", alertstate="firing", job="c", severity="warning"}', value: 1}
       - eval_time: 12m
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonMessagesRefused", alertstate="firing", job="c", node="a", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonPublishesDenied", alertstate="firing", job="c", severity="warning"}', value: 1}
 
   - name: acknowledgements that come after seconds
     interval: 1m
