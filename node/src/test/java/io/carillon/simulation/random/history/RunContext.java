@@ -11,6 +11,7 @@ import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.random.plan.Settings;
 import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.Tuning;
 import io.carillon.simulation.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -77,6 +78,9 @@ public final class RunContext {
                         large
                                 ? 20L << 30
                                 : plan.pick("disk " + number, 512L, 2048L, 100_000L) << 20);
+        if (plan.has(Feature.TUNING) && plan.chance("short logs", 40)) {
+            node.tune(Tuning.SHORT_RAFT_LOGS);
+        }
         nodes.add(node);
         return node;
     }
