@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.InternalQueues;
@@ -240,5 +241,18 @@ class DelayedPublishTest {
 
     private List<String> received() {
         return TestClient.durable(node, "reader").takeMessages();
+    }
+
+    @Test
+    void aQos0MessageThatTheOutboxRepeatsIsSentOnce() {
+        TestClient reader = TestClient.durable(node, "reader");
+        Publication due =
+                TestNode.publication("t", "x", QoS.AT_MOST_ONCE, false)
+                        .from(Publication.Source.BROKER);
+        for (boolean repeat : List.of(false, true)) {
+            node.router.publish(due.with(new PublishSequence(-7, 1, repeat)), _ -> {});
+            node.run();
+        }
+        assertEquals(List.of("t=x"), reader.takeMessages());
     }
 }

@@ -146,8 +146,8 @@ final class Placement {
         private boolean dropped;
         private boolean slowed;
 
-        /** A QoS 2 message went to a QoS 0 subscription, which must not get its retry too. */
-        private boolean downgraded;
+        /** A client got it without a queue entry, and must not get its retry too. */
+        private boolean sentAtQos0;
 
         /**
          * Null unless it is a broadcast to loaded sessions; else those that are receiving retained
@@ -165,7 +165,7 @@ final class Placement {
         boolean needsRecord() {
             return broadcast
                     || !placed.isEmpty()
-                    || ((downgraded || !outcome.isSuccess()) && publication.sequence() != null);
+                    || ((sentAtQos0 || !outcome.isSuccess()) && publication.sequence() != null);
         }
 
         boolean hasDropped() {
@@ -217,9 +217,9 @@ final class Placement {
         }
 
         void add(Target target, DurableSubscriber subscriber) {
-            downgraded |=
-                    publication.qos() == QoS.EXACTLY_ONCE
-                            && !target.qos().acknowledged()
+            sentAtQos0 |=
+                    (publication.qos() == QoS.EXACTLY_ONCE || publication.keepsItsNumber())
+                            && !publication.qos().min(target.qos()).acknowledged()
                             && subscriber.online();
             if (subscriber.isProtected()) {
                 addToProtected(target, subscriber);

@@ -119,13 +119,14 @@ public final class DeliveryCheck {
     }
 
     /**
-     * A QoS 0 subscription gets a message before it is durable, and P5 does not cover it. Below
+     * A message is sent at QoS 0 before its number is durable, and P5 does not cover it. Below
      * feature level 3, a rejected QoS 2 message gets a new number, also when its node repeats it to
      * a new leader.
      */
     private boolean mayRepeatAfterFault(Delivery delivery) {
         Published message = delivery.message;
-        return delivery.qos == QoS.AT_MOST_ONCE && message.qos != QoS.AT_MOST_ONCE
+        return delivery.qos == QoS.AT_MOST_ONCE
+                        && (message.qos != QoS.AT_MOST_ONCE || !message.isImmediate())
                 || message.qos == QoS.EXACTLY_ONCE
                         && message.sentAt < run.fullGuaranteesFrom
                         && !run.limitedFilters.isEmpty();
