@@ -40,6 +40,7 @@ public final class Client {
     public final List<Connection> connections = new ArrayList<>();
     public final List<Session> sessions = new ArrayList<>();
 
+    public Runnable onConnected = () -> {};
     public Runnable onSubscribed = () -> {};
 
     /** Sees each message on arrival. */
@@ -274,6 +275,7 @@ public final class Client {
         session().connections.add(from);
         session().subscriptions.connected(from, options.resubscribes);
         session().outbox.retransmit(from);
+        onConnected.run();
         if (options.keepAliveSeconds > 0) {
             keepAlive(from);
         }

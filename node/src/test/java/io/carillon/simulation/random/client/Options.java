@@ -69,7 +69,7 @@ public final class Options {
         receiveMaximum = plan.pick(id + " receive maximum", 2, 20, 65_535);
         window = plan.pick(id + " window", 1, 10, 20, 30);
         topicAliases = plan.pick(id + " aliases", 0, 0, 2);
-        reusesPacketIds = plan.chance(id + " packet IDs", 30);
+        reusesPacketIds = plan.chance(id + " packet IDs", 50);
         resubscribes = plan.chance(id + " resubscribes", 30);
         willDelaySeconds = plan.pick(id + " will delay", 0, 0, 1, 4);
     }

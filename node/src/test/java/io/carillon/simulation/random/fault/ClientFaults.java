@@ -4,6 +4,7 @@ import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimSocket;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,20 @@ final class ClientFaults {
                     run.world.in(
                             run.world.upTo(10), () -> client.goOffline(Connection.End.CLOSE, 0));
                 });
+    }
+
+    /** Some clients give up on a troubled node, which may still hold their packets. */
+    void flee(SimNode node) {
+        for (Client client : clients.all()) {
+            if (run.active
+                    && !client.options.undisturbed
+                    && client.isConnected()
+                    && client.connection().node.equals(node)
+                    && run.world.chance(70)) {
+                client.goOffline(
+                        run.world.chance(50) ? Connection.End.TAKEOVER : Connection.End.CLOSE, 0);
+            }
+        }
     }
 
     private static SimSocket impair(Client client) {

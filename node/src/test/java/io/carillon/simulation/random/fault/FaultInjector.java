@@ -6,6 +6,7 @@ import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
 import java.util.Comparator;
 import java.util.List;
@@ -66,24 +67,36 @@ public final class FaultInjector {
                             || !serves && run.world.chance(80)) {
                         return;
                     }
-                    for (int attempt = 0; attempt < 5; attempt++) {
-                        Fault fault = run.any(run.plan.faults());
-                        SimNode node = run.any(run.nodes);
-                        if (nodes.isRunning(node) && inject(fault, node, outages.drawMillis())) {
-                            run.injected.merge(fault, 1, Integer::sum);
-                            pausedUntil =
-                                    run.world.chance(fault == Fault.SHARD_OUTAGE ? 70 : 2)
-                                            ? run.now() + 14_000
-                                            : 0;
-                            return;
-                        }
+                    if (run.world.chance(30)) {
+                        run.bursts.forEach(Runnable::run);
                     }
+                    run.world.in(run.world.upTo(30), this::injectAny);
                 });
+    }
+
+    private void injectAny() {
+        for (int attempt = 0; attempt < 5 && run.active; attempt++) {
+            boolean outage =
+                    attempt == 0
+                            && run.plan.has(Fault.SHARD_OUTAGE)
+                            && isHealthy()
+                            && run.world.chance(50);
+            Fault fault = outage ? Fault.SHARD_OUTAGE : run.any(run.plan.faults());
+            SimNode node = run.any(run.nodes);
+            if (nodes.isRunning(node) && inject(fault, node, outages.drawMillis())) {
+                run.injected.merge(fault, 1, Integer::sum);
+                pausedUntil = run.world.chance(outage ? 80 : 2) ? run.now() + 14_000 : 0;
+                if (fault.disturbs() && run.plan.has(Feature.CHURN) && run.world.chance(25)) {
+                    run.world.in(run.world.upTo(1_000), () -> clients.flee(node));
+                }
+                return;
+            }
+        }
     }
 
     private boolean inject(Fault fault, SimNode node, long millis) {
         return switch (fault) {
-            case CRASH -> nodes.crash(node, millis);
+            case CRASH -> nodes.crashUnsynced(node, millis);
             case POWER_LOSS -> run.world.chance(40) && nodes.powerLoss();
             case RESTART -> nodes.restart(node);
             case PAUSE -> nodes.pause(node, millis);

@@ -50,24 +50,38 @@ final class NodeFaults {
                 () -> keptDown.remove(node));
     }
 
+    /** The last sync never completes, so more is lost. */
+    boolean crashUnsynced(SimNode node, long millis) {
+        int syncMillis = run.world.upTo(2) * 20;
+        node.disk().hang(syncMillis + 1);
+        return outages.begin(
+                node + " is about to crash", syncMillis, () -> {}, () -> crash(node, millis));
+    }
+
     boolean powerLoss() {
-        run.nodes.forEach(node -> crash(node, run.world.upTo(1_500)));
+        run.nodes.forEach(node -> crashUnsynced(node, run.world.upTo(1_500)));
         return true;
     }
 
     /** Two of five nodes fail: the cluster has a quorum, but their common shards have none. */
     boolean shardOutage() {
-        int leader = run.cluster.leaderOf(run.world.upTo(run.plan.shards()));
-        SimNode other = run.any(run.nodes);
-        long millis = 9_000 + run.world.upTo(9_000);
-        if (leader < 0 || leader == other.number() || !outages.isEmpty()) {
+        int shard = run.world.upTo(run.plan.shards());
+        int leader = run.cluster.leaderOf(shard);
+        List<SimNode> followers =
+                run.nodes.stream()
+                        .filter(each -> each.holds(shard) && each.number() != leader)
+                        .toList();
+        if (leader < 0 || followers.isEmpty() || !outages.isEmpty()) {
             return false;
         }
+        SimNode other = run.any(followers);
+        long millis = 10_000 + run.world.upTo(5_000);
         crash(other, millis);
         // The leader hangs first, so that messages are in flight to it.
         SimNode node = run.cluster.nodes().get(leader);
         long hangMillis = run.world.upTo(1_500);
         node.pause(hangMillis);
+        run.bursts.forEach(Runnable::run);
         return outages.begin(
                 node + " hangs",
                 hangMillis,

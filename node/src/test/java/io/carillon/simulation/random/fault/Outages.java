@@ -40,7 +40,9 @@ final class Outages {
     }
 
     void endAll() {
-        new LinkedHashMap<>(repairs).forEach(this::end);
+        while (!repairs.isEmpty()) {
+            new LinkedHashMap<>(repairs).forEach(this::end);
+        }
     }
 
     boolean isEmpty() {

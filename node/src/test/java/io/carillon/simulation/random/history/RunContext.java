@@ -46,6 +46,9 @@ public final class RunContext {
     /** The filters of receivers that can fill up and then reject messages. */
     public final List<String> limitedFilters = new ArrayList<>();
 
+    /** Each sends a burst, so that a fault strikes messages in flight. */
+    public final List<Runnable> bursts = new ArrayList<>();
+
     /** While true, clients publish, come and go. */
     public boolean active;
 

@@ -45,7 +45,7 @@ public enum Fault {
     }
 
     /** Whether it may affect every client. Runs without such faults have the strictest checks. */
-    boolean disturbs() {
+    public boolean disturbs() {
         return switch (this) {
             case LEADER_TRANSFER,
                     FINALIZE,

@@ -82,7 +82,9 @@ public record Plan(
     }
 
     public int shards() {
-        return usesDefaults() ? 16 : pick("shards", 1, 2, 2, 2, 3, 3, 5);
+        return usesDefaults()
+                ? 16
+                : nodes() == 5 ? between("shards", 3, 5) : pick("shards", 1, 2, 2, 2, 3, 3, 5);
     }
 
     public int featureLevel() {

@@ -44,17 +44,18 @@ public final class Publishers implements Workload {
                             List.of(1, 2),
                             List.of(0, 1, 2),
                             List.of(0, 1, 2));
-            run.repeat(
-                    run.plan.pick(publisher + " interval", 200, 500, 1_200),
+            Runnable one = () -> publish(publisher, QoS.of(run.any(levels)));
+            Runnable burst =
                     () -> {
-                        int burst = run.world.chance(15) ? 2 + run.world.upTo(12) : 1;
-                        int spacing = run.world.upTo(4);
-                        for (int i = 0; i < burst; i++) {
-                            run.world.in(
-                                    (long) i * spacing,
-                                    () -> publish(publisher, QoS.of(run.any(levels))));
+                        int spacing = run.world.upTo(8);
+                        for (int i = 1 + run.world.upTo(9); i >= 0; i--) {
+                            run.world.in((long) i * spacing, one);
                         }
-                    });
+                    };
+            run.bursts.add(burst);
+            run.repeat(
+                    run.plan.pick(publisher + " interval", 300, 1_000, 2_000),
+                    () -> (run.world.chance(10) ? burst : one).run());
         }
     }
 

@@ -5,6 +5,7 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Session;
 import io.carillon.simulation.random.client.Subscriptions;
 import io.carillon.simulation.random.history.Check;
@@ -49,12 +50,28 @@ public final class Retained implements Workload {
 
     @Override
     public void start() {
-        run.repeat(
-                run.plan.pick("retain interval", 500, 3_000),
+        Runnable update =
                 () -> {
                     String topic = run.any(TOPICS);
                     for (int i = run.world.upTo(3); i >= 0 && writer.canPublish(); i--) {
                         write(topic, run.world.chance(15) ? 0 : 4 + run.world.upTo(100));
+                    }
+                };
+        run.repeat(run.plan.pick("retain interval", 700, 3_000), update);
+        run.bursts.add(update);
+        // Like a device that reports its state on each connect.
+        writer.onConnected =
+                () -> {
+                    if (run.active && !written.isEmpty() && writer.canPublish()) {
+                        write(written.getLast().topic, 8);
+                    }
+                };
+        Client poller = readers.getFirst();
+        run.repeat(
+                2_000,
+                () -> {
+                    if (poller.isServed()) {
+                        poller.goOffline(Connection.End.DISCONNECT, 20);
                     }
                 });
         readers.forEach(
