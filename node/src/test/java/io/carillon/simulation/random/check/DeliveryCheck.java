@@ -149,10 +149,20 @@ public final class DeliveryCheck {
                             message,
                             (one, other) -> one.number > other.number ? one : other);
             boolean mayHaveExpired = message.transmissions > 1 && message.expirySeconds > 0;
-            if (later.number > message.number && !mayHaveExpired && judged.test(message)) {
+            if (later.number > message.number
+                    && !mayHaveExpired
+                    && !mayBeOvertaken(message)
+                    && judged.test(message)) {
                 findings.report(Check.P4_ORDER, receiver, "got", later, "before", message);
             }
         }
+    }
+
+    /** P4 covers a rejected and resent message only for MQTT 3.x, and once finalized. */
+    private boolean mayBeOvertaken(Published message) {
+        return message.transmissions > 1
+                && (message.version.hasProperties() || message.sentAt < run.resendsOrderedFrom)
+                && run.limitedFilters.stream().anyMatch(message::matches);
     }
 
     public void noLoss(Predicate<Published> owed) {

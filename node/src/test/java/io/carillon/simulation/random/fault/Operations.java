@@ -146,6 +146,8 @@ final class Operations {
                 .thenRun(
                         () -> {
                             finalized = true;
+                            run.resendsOrderedFrom =
+                                    Math.min(run.resendsOrderedFrom, run.now() + 20_000);
                             run.fullGuaranteesFrom =
                                     Math.min(run.fullGuaranteesFrom, run.now() + 20_000);
                             run.findings.reach(RareState.FINALIZED);

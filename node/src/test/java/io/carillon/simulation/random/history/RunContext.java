@@ -58,6 +58,9 @@ public final class RunContext {
     /** From then on, rejections and retained replays survive a failover. */
     public long fullGuaranteesFrom;
 
+    /** A cluster keeps rejected messages in order from feature level 4 on. */
+    public long resendsOrderedFrom;
+
     public RunContext(Plan plan, boolean traced) {
         this.plan = plan;
         world = new World(new SplittableRandom(plan.seed()).nextLong() + plan.schedule());
@@ -65,6 +68,7 @@ public final class RunContext {
         settings = new Settings(plan);
         trace = new Trace(world, traced);
         fullGuaranteesFrom = plan.featureLevel() >= 3 ? 0 : NEVER;
+        resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
         if (traced) {
             world.onLog(trace::add);
         }
