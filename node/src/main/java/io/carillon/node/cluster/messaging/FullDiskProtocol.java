@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +34,6 @@ public final class FullDiskProtocol {
     private final Leaders leaders;
     private final Shards shards;
     private final Set<NodeId> full = new HashSet<>();
-    private boolean saidFull;
 
     private FullDiskProtocol(Loop loop, PeerSender sender, Leaders leaders, Shards shards) {
         this.loop = loop;
@@ -51,26 +51,26 @@ public final class FullDiskProtocol {
             Shards shards) {
         FullDiskProtocol protocol = new FullDiskProtocol(loop, sender, leaders, shards);
         dispatcher.on(PeerMessageType.DISK, protocol::hear);
-        dispatcher.onUp(protocol::up);
+        dispatcher.onUp(
+                node -> sender.offer(node, Delivery.KEPT, PeerMessageType.DISK, protocol.report()));
         dispatcher.onDown(protocol.full::remove);
         protocol.look();
     }
 
     private void look() {
         loop.schedule(LOOK_MILLIS, this::look);
-        boolean isFull = !shards.diskSpace().hasRoom();
-        if (isFull != saidFull) {
-            saidFull = isFull;
-            sender.tellAll(Delivery.KEPT, PeerMessageType.DISK, isFull ? FULL : HAS_ROOM);
-        }
+        // Repeated, since a change can be lost with a link, or happen across a restart.
+        sender.tellAll(Delivery.KEPT, PeerMessageType.DISK, report());
+        // A report may arrive after its node has left.
+        Set<NodeId> members = full.stream().filter(sender::isThere).collect(Collectors.toSet());
         shards.diskSpace()
-                .stopGrowth(heldBy(full, leaders.all()), full.stream().map(NodeId::name).toList());
+                .stopGrowth(
+                        heldBy(members, leaders.all()),
+                        members.stream().map(NodeId::name).toList());
     }
 
-    private void up(NodeId node) {
-        if (saidFull) {
-            sender.offer(node, Delivery.KEPT, PeerMessageType.DISK, FULL);
-        }
+    private byte[] report() {
+        return shards.diskSpace().hasRoom() ? HAS_ROOM : FULL;
     }
 
     private void hear(NodeId from, ByteBuffer body) {

@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens to the clean sessions of a node that resumes after a pause. */
-class PausedNodeTest {
+/** What clients see when a node rejoins after a pause or partition. */
+class RejoiningNodeTest {
     private final World world = new World(1);
     private final SimCluster cluster = new SimCluster(world);
     private final List<SimNode> nodes = cluster.nodes();
@@ -80,6 +80,38 @@ class PausedNodeTest {
         nodes.getFirst().pause(3_000);
         world.pass(8_000);
         assertFalse(client.closed);
+    }
+
+    @Test
+    void aDiskThatWasFreedDuringAPartitionNoLongerCountsAsFull() {
+        SimDisk disk = nodes.getFirst().disk();
+        List<Integer> others = List.of(1, 2);
+        others.forEach(other -> cluster.network().cut(0, other));
+        disk.foreignBytes(disk.freeBytes() - (24 << 20));
+        world.pass(1_900);
+        others.forEach(other -> cluster.network().cut(other, 0));
+        world.pass(5_000);
+        disk.foreignBytes(0);
+        world.pass(2_000);
+        // The report of the full disk arrives after the others have given its node up.
+        others.forEach(other -> cluster.network().heal(0, other));
+        world.pass(8_000);
+        others.forEach(other -> cluster.network().heal(other, 0));
+        await(() -> nodes.stream().allMatch(SimNode::isReady));
+        world.pass(2_500);
+
+        CleanClient client = new CleanClient(1, "c");
+        for (int i = 1; i <= 8; i++) {
+            Publish retained =
+                    new Publish(
+                            Message.of(Topic.of("t" + i), new byte[1]),
+                            QoS.AT_LEAST_ONCE,
+                            true,
+                            false,
+                            i);
+            Puback ack = (Puback) client.request(retained);
+            assertFalse(ack.reason().isError(), ack.reasonString());
+        }
     }
 
     private static Publish publish(QoS qos, int packetId) {
