@@ -129,7 +129,7 @@ auth:
     #keysCa: issuer-ca.pem # example
     # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
-    # Report ready even before the issuer's keys are loaded, while tokens are rejected
+    # Report ready even before the issuer's keys are loaded or introspection responds, while tokens are rejected
     #readyWithoutKeys: false
     # Disconnect clients whose token was signed by a key that the issuer no longer publishes
     #disconnectOnKeyWithdrawal: false
@@ -159,6 +159,8 @@ auth:
     #groupsClaim: realm_access.roles # example
     # Separator of several names in one string: space, comma or none; by default, only scopes are split
     #groupsSeparator: space # example
+    # The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none
+    #absentGroups: unknown
     # Claim that lists the topics a client may publish to; a token without it cannot publish
     #publishClaim: mqtt.publish # example
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe

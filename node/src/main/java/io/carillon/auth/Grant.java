@@ -25,6 +25,9 @@ public record Grant(
      */
     public static final String RESERVED_PREFIX = "\0";
 
+    /** The group of a token that omits its groups. The deny rules of every group apply to it. */
+    public static final String UNKNOWN_GROUP = "(unknown)";
+
     /** Nothing but who it is. */
     public static final Grant NONE = new Grant(Set.of(), null, null, null);
 

@@ -37,7 +37,14 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** The settings as the API returns them. */
+    /** The settings for roles below admin, without anything that may be a secret. */
+    public static Map<String, String> maskAll(ConnectorKind<?> kind, Definition<?> definition) {
+        Map<String, String> masked = new TreeMap<>(definition.settings());
+        masked.replaceAll((path, text) -> display(kind, path, text));
+        return masked;
+    }
+
+    /** The settings as the API returns them to admins. */
     public static Map<String, String> mask(ConnectorKind<?> kind, Definition<?> definition) {
         Map<String, String> masked = new TreeMap<>(definition.settings());
         masked.replaceAll(
@@ -88,8 +95,10 @@ public final class Secrets {
                         .toList();
         Map<String, String> before = stored == null ? Map.of() : stored.settings();
         Map<String, String> shown = stored == null ? Map.of() : mask(kind, stored);
+        Map<String, String> shownToReaders = stored == null ? Map.of() : maskAll(kind, stored);
         for (String path : kept) {
-            if (!Objects.equals(given.get(path), shown.get(path))) {
+            if (!Objects.equals(given.get(path), shown.get(path))
+                    && !Objects.equals(given.get(path), shownToReaders.get(path))) {
                 throw new InvalidDefinition(
                         path + " is masked, but no matching secret is stored; give its real value");
             }
@@ -119,10 +128,13 @@ public final class Secrets {
         if (BODIES.contains(path)) {
             return Masking.secretsOfBody(text).anyMatch(Masking.MASK::equals);
         }
-        if (isSecret(kind, path)) {
+        if (isSecret(kind, path)
+                || path.startsWith("kafka.properties.")
+                || path.startsWith("postgres.columns.")) {
             return text.equals(Masking.MASK);
         }
-        return (SECRET_URLS.contains(path) || isHeader(path)) && text.contains(Masking.MASK);
+        return (SECRET_URLS.contains(path) || path.equals("postgres.url") || isHeader(path))
+                && text.contains(Masking.MASK);
     }
 
     private static boolean isHeader(String path) {

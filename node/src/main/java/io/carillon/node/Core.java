@@ -160,7 +160,7 @@ public record Core(
                         "client access",
                         ClientAccess.open(
                                 config, environment, ioLoops.group(), bans, metadata, dataDir));
-        access.providers().delayUntilKeysLoad(readiness);
+        access.providers().delayUntilTokensWork(readiness);
         EventLoopDeliveries deliveryLoops =
                 EventLoopDeliveries.of(
                         ioLoops.group(),

@@ -15,6 +15,8 @@ import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.metrics.Readiness;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,12 +25,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The token verifiers of MQTT clients and of administrators. */
 final class IdentityProviders {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
+
     private final Optional<TokenCheck> clients;
     private final Optional<TokenVerifier> admins;
     private final boolean readyWithoutKeys;
+    private final Optional<Path> introspectionMarker;
 
     IdentityProviders(
             CarillonConfig config,
@@ -41,6 +48,7 @@ final class IdentityProviders {
         InstantSource clock = InstantSource.system();
         Optional<Path> clientKeys = dataDir.map(dir -> dir.resolve("jwt-keys.json"));
         Optional<Path> adminKeys = dataDir.map(dir -> dir.resolve("oidc-keys.json"));
+        introspectionMarker = dataDir.map(dir -> dir.resolve("introspection-used"));
         readyWithoutKeys = config.get(JwtKeys.READY_WITHOUT_KEYS);
         Optional<JwtConfig> jwt = config.auth().jwt();
         clients =
@@ -90,12 +98,39 @@ final class IdentityProviders {
      * Stops a rolling restart at a node without keys. A later loss of keys affects all nodes alike,
      * so it leaves them ready for other clients.
      */
-    void delayUntilKeysLoad(Readiness readiness) {
+    void delayUntilTokensWork(Readiness readiness) {
         if (clients.isPresent() && !readyWithoutKeys) {
             readiness.notReady(
                     "jwt",
                     "the token issuer's keys are not loaded; check the identity provider, or set auth.jwt.readyWithoutKeys");
             var _ = clients.get().verifier().keysLoaded().thenRun(() -> readiness.ready("jwt"));
+            if (clients.get().verifier().introspects() && introspectionMarker.isPresent()) {
+                awaitIntrospection(readiness, introspectionMarker.get());
+            }
+        }
+    }
+
+    /** Only a node that has had opaque tokens waits: JWTs work without the endpoint. */
+    private void awaitIntrospection(Readiness readiness, Path marker) {
+        TokenVerifier verifier = clients.orElseThrow().verifier();
+        if (Files.exists(marker)) {
+            readiness.notReady(
+                    "introspection",
+                    "token introspection is unavailable; check the identity provider, or set auth.jwt.readyWithoutKeys");
+            var _ = verifier.introspectionReached().thenRun(() -> readiness.ready("introspection"));
+        } else {
+            var _ = verifier.introspectionUsed().thenRun(() -> create(marker));
+        }
+    }
+
+    private static void create(Path marker) {
+        try {
+            Files.writeString(marker, "");
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot create {}, so a restart will not wait for the identity provider: {}",
+                    marker,
+                    e.toString());
         }
     }
 

@@ -58,6 +58,7 @@ final class DefaultsTest {
             auth.http.maxCalls 64
             auth.http.noAnswer DENY
             auth.http.timeout 3000
+            auth.jwt.absentGroups UNKNOWN
             auth.jwt.clockSkew 30000
             auth.jwt.disconnectOnKeyWithdrawal false
             auth.jwt.introspection.cache 60000

@@ -2,6 +2,7 @@ package io.carillon.admin.connector;
 
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
+import io.carillon.api.access.Role;
 import io.carillon.api.v1.Connector;
 import io.carillon.api.v1.ConnectorKey;
 import io.carillon.config.schema.Items;
@@ -104,9 +105,16 @@ record ConfigTrees(ConnectorKind<?> kind) {
 
     /** The definition without its secrets. */
     Connector describe(Definition<?> definition) {
+        return describe(definition, Role.ADMIN);
+    }
+
+    Connector describe(Definition<?> definition, Role reader) {
+        Map<String, String> settings =
+                reader == Role.ADMIN
+                        ? Secrets.mask(kind, definition)
+                        : Secrets.maskAll(kind, definition);
         Struct.Builder tree = Struct.newBuilder();
-        Secrets.mask(kind, definition)
-                .forEach((path, text) -> put(tree, kind.segments(path), value(path, text)));
+        settings.forEach((path, text) -> put(tree, kind.segments(path), value(path, text)));
         return Connector.newBuilder()
                 .setName(definition.name())
                 .setConfig(tree)

@@ -6,6 +6,7 @@ import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ConnectorQueues;
 import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.server.Reply;
 import io.carillon.api.v1.Connector;
 import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.ConnectorKey;
@@ -56,7 +57,9 @@ final class DefinitionEditor<C> {
     }
 
     List<Connector> list() {
-        return definitions.all().values().stream().map(trees::describe).toList();
+        return definitions.all().values().stream()
+                .map(each -> trees.describe(each, Reply.caller().role()))
+                .toList();
     }
 
     List<ConnectorKey> keys() {
@@ -64,7 +67,7 @@ final class DefinitionEditor<C> {
     }
 
     Connector get(String name) throws Refused {
-        return trees.describe(find(name));
+        return trees.describe(find(name), Reply.caller().role());
     }
 
     Definition<C> find(String name) throws Refused {

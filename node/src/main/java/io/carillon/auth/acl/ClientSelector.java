@@ -1,6 +1,8 @@
 package io.carillon.auth.acl;
 
+import io.carillon.auth.Grant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,9 +30,27 @@ record ClientSelector(
         return new ClientSelector(Set.of(name), Set.of(), Set.of(), false);
     }
 
+    /** For a deny rule: a client whose groups are unknown may be in one of these. */
+    ClientSelector withUnknownGroup() {
+        if (groups.isEmpty()) {
+            return this;
+        }
+        Set<String> all = new HashSet<>(groups);
+        all.add(Grant.UNKNOWN_GROUP);
+        return new ClientSelector(users, clients, all, anonymous);
+    }
+
+    private Set<String> writtenGroups() {
+        Set<String> written = new HashSet<>(groups);
+        if (written.size() > 1) {
+            written.remove(Grant.UNKNOWN_GROUP);
+        }
+        return written;
+    }
+
     /** How many names it has, at least 1. */
     int names() {
-        return Math.max(1, users.size() + clients.size() + groups.size());
+        return Math.max(1, users.size() + clients.size() + writtenGroups().size());
     }
 
     boolean includes(Subject subject) {
@@ -42,11 +62,12 @@ record ClientSelector(
 
     /** Whom a listed rule is for, with its further conditions. */
     String describe(String conditions) {
+
         String all =
                 and(
                         anonymous ? "anonymous clients" : "",
                         named("user", users),
-                        named("group", groups),
+                        named("group", writtenGroups()),
                         named("client", clients),
                         conditions);
         return ", for " + (all.isEmpty() ? "everyone" : all);

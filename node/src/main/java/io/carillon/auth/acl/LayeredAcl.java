@@ -2,6 +2,7 @@ package io.carillon.auth.acl;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
@@ -47,6 +48,9 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
         sources.add(stored.ofUser(identity).rules);
         for (String group : subject.groups()) {
             sources.add(stored.ofGroup(group).rules);
+        }
+        if (subject.groups().contains(Grant.UNKNOWN_GROUP)) {
+            stored.groupDenyRules().forEach(each -> sources.add(each.rules));
         }
         sources.add(stored.global().rules);
         return sources;

@@ -2,6 +2,7 @@ package io.carillon.auth.acl;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
@@ -109,6 +110,15 @@ public final class ListenerAcls implements Authorizer {
                 : byListener.getOrDefault(identity.listener(), fallback);
     }
 
+    private static AccessDecision withGroupHint(Identity identity, AccessDecision decision) {
+        return decision.allowed() || !identity.grant().groups().contains(Grant.UNKNOWN_GROUP)
+                ? decision
+                : new AccessDecision(
+                        false,
+                        decision.by()
+                                + "; its token omits its groups, so every group's deny rules apply unless auth.jwt.absentGroups is none");
+    }
+
     /** Mosquitto never forwards these, and commands sent to $CONTROL contain passwords. */
     private boolean isReserved(Topic topic) {
         if (!mosquittoSemantics || !topic.isReserved()) {
@@ -129,7 +139,7 @@ public final class ListenerAcls implements Authorizer {
     public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         return isReserved(topic)
                 ? new AccessDecision(false, "acl.mosquittoSemantics reserves this topic")
-                : of(identity).whyPublish(identity, topic, qos, retain);
+                : withGroupHint(identity, of(identity).whyPublish(identity, topic, qos, retain));
     }
 
     @Override
@@ -144,7 +154,7 @@ public final class ListenerAcls implements Authorizer {
 
     @Override
     public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return of(identity).whySubscribe(identity, filter, qos);
+        return withGroupHint(identity, of(identity).whySubscribe(identity, filter, qos));
     }
 
     @Override
@@ -154,22 +164,22 @@ public final class ListenerAcls implements Authorizer {
 
     @Override
     public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        return of(identity).whyReplay(identity, filter, qos);
+        return withGroupHint(identity, of(identity).whyReplay(identity, filter, qos));
     }
 
     @Override
     public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return of(identity).whyReceive(identity, topic);
+        return withGroupHint(identity, of(identity).whyReceive(identity, topic));
     }
 
     @Override
     public AccessDecision whyConnect(Identity identity) {
-        return of(identity).whyConnect(identity);
+        return withGroupHint(identity, of(identity).whyConnect(identity));
     }
 
     @Override
     public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        return of(identity).whyUnsubscribe(identity, filter);
+        return withGroupHint(identity, of(identity).whyUnsubscribe(identity, filter));
     }
 
     @Override

@@ -24,6 +24,10 @@ record OrderedRule(
         boolean isDefault) {
     static final Condition ALWAYS = new Condition(_ -> true, "");
 
+    OrderedRule {
+        who = allows ? who : who.withUnknownGroup();
+    }
+
     /** A requirement, and how listings show it. */
     record Condition(Predicate<Request> predicate, String text) {
         boolean test(Request request) {

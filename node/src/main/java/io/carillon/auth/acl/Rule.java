@@ -22,6 +22,10 @@ record Rule(
         QoS maximumQos,
         boolean retain) {
 
+    Rule {
+        who = allows ? who : who.withUnknownGroup();
+    }
+
     /** A rule without limits. */
     static Rule of(
             int line,

@@ -16,7 +16,11 @@ public final class RuleSet {
     final Rules rules;
 
     private RuleSet(String owner, List<Rule> compiled) {
-        rules = new Rules(owner, ", rule ", Map.of(), compiled);
+        this(new Rules(owner, ", rule ", Map.of(), compiled));
+    }
+
+    private RuleSet(Rules rules) {
+        this.rules = rules;
     }
 
     /** Decisions name the {@code owner}, such as "group meters". */
@@ -33,6 +37,10 @@ public final class RuleSet {
             compiled.addAll(spec.compile(++number));
         }
         return compiled.isEmpty() ? EMPTY : new RuleSet(owner, compiled);
+    }
+
+    public RuleSet denyRules() {
+        return rules.hasDenyRule() ? new RuleSet(rules.denyRules()) : EMPTY;
     }
 
     public boolean isEmpty() {

@@ -107,6 +107,11 @@ final class Rules implements Policy {
         return index.find(subject, rule -> rule.meets(subject, operation.topic())) != null;
     }
 
+    Rules denyRules() {
+        return new Rules(
+                file, separator, Map.of(), all.stream().filter(rule -> !rule.allows()).toList());
+    }
+
     boolean hasDenyRule() {
         return all.stream().anyMatch(rule -> !rule.allows());
     }

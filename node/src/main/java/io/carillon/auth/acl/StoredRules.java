@@ -2,6 +2,7 @@ package io.carillon.auth.acl;
 
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
+import java.util.Collection;
 
 /** The ACL rules in the metadata store. All calls answer from memory. */
 @AnyThread
@@ -17,6 +18,9 @@ public interface StoredRules {
     RuleSet global();
 
     RuleSet ofGroup(String name);
+
+    /** The deny rules of each group that has any. */
+    Collection<RuleSet> groupDenyRules();
 
     RuleSet ofUser(Identity identity);
 

@@ -65,6 +65,8 @@ final class Introspection implements AutoCloseable {
     /** Tokens that were active when last asked about, for an outage. */
     private final AnswerCache<Verdict> lastActive;
 
+    private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> used = new CompletableFuture<>();
     private volatile @Nullable String failure;
     private volatile long failedAt;
 
@@ -161,6 +163,7 @@ final class Introspection implements AutoCloseable {
             HttpResponse<String> response = service.exchange(request).join();
             if (!RemoteService.isOutage(response.statusCode())) {
                 lastActive.remove(key);
+                reached.complete(true);
             }
             String json = service.body(response);
             Verdict verdict = interpret(json, issuer, clock);
@@ -169,6 +172,9 @@ final class Introspection implements AutoCloseable {
                 if (verdict instanceof Verdict.Valid) {
                     lastActive.keep(key, verdict);
                 }
+            }
+            if (verdict instanceof Verdict.Valid) {
+                used.complete(true);
             }
             failure = null;
             return verdict;
@@ -228,8 +234,18 @@ final class Introspection implements AutoCloseable {
     /** Probes a failed endpoint, so that its status recovers without a login. */
     void tick() {
         if (failure != null && System.nanoTime() - failedAt >= KeyCache.PAUSE_NANOS) {
-            var _ = verify("carillon-health-probe");
+            var _ = probe();
         }
+    }
+
+    /** Completes once the endpoint has responded, to this request or a later one. */
+    CompletableFuture<?> probe() {
+        var _ = verify("carillon-health-probe");
+        return reached;
+    }
+
+    CompletableFuture<?> used() {
+        return used;
     }
 
     ProviderStatus status() {

@@ -27,10 +27,10 @@ final class KeyCache {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
     private static final long KEPT_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
 
-    /** Between retries, and between reads for the same unknown key, which any client can cause. */
+    /** Between retries, and between reads for the same token, which any client can cause. */
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int MISSING_KEYS_MAX = 4_096;
+    private static final int BAD_TOKENS_MAX = 4_096;
 
     /** The source of keys. Does not block; fails with a cause for the log. */
     @FunctionalInterface
@@ -81,7 +81,7 @@ final class KeyCache {
         this.readAt = nanoTime.getAsLong();
         this.refreshAt = first.entries().isEmpty() ? readAt : readAt + refreshNanos;
         this.quietUntil = readAt;
-        this.missing = new AnswerCache<>(PAUSE_NANOS, MISSING_KEYS_MAX, nanoTime);
+        this.missing = new AnswerCache<>(PAUSE_NANOS, BAD_TOKENS_MAX, nanoTime);
         if (!first.entries().isEmpty()) {
             loaded.complete(true);
         }
@@ -124,13 +124,13 @@ final class KeyCache {
     }
 
     /**
-     * Reads the source for a key that a token needs, unless that key was just looked for. Never
-     * fails.
+     * Reads the source for a key that a token needs, unless it was just read for that token. A
+     * pause per key ID would let one bad token delay a rotation for all. Never fails.
      *
      * @param found tests whether a key set has the key
      */
-    CompletableFuture<TrustedKeys> renewed(String keyId, Predicate<TrustedKeys> found) {
-        String id = UUID.nameUUIDFromBytes(keyId.getBytes(UTF_8)).toString(); // bounds its size
+    CompletableFuture<TrustedKeys> renewed(String signature, Predicate<TrustedKeys> found) {
+        String id = UUID.nameUUIDFromBytes(signature.getBytes(UTF_8)).toString(); // bounds its size
         CompletableFuture<TrustedKeys> pending;
         synchronized (this) {
             if (missing.find(id) != null) {

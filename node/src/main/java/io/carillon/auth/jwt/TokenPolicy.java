@@ -45,8 +45,15 @@ public record TokenPolicy(TokenRequirements required) {
         for (Map.Entry<String, List<String>> each : required.claims().entrySet()) {
             String name = each.getKey();
             List<String> accepted = each.getValue();
-            if (claims.value(name) == null) {
+            Object value = claims.value(name);
+            if (value == null) {
                 throw unmet("it has no claim " + name, "requiredClaims");
+            }
+            if (accepted.isEmpty()
+                    && (value.equals(false)
+                            || (value instanceof String text
+                                    && (text.isBlank() || text.equalsIgnoreCase("false"))))) {
+                throw unmet("its claim " + name + " is false or blank", "requiredClaims");
             }
             if (!accepted.isEmpty()
                     && texts(claims, name).stream().noneMatch(text -> matches(accepted, text))) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a client's identity and permissions from its verified token. */
@@ -89,28 +88,43 @@ final class TokenRules {
 
     /** Tokens issued for EMQX restrict their topics in the claim acl. */
     private void rejectUnreadAcl(Claims claims) throws AuthException {
-        boolean readsTopics =
-                config.claims().publish().isPresent() || config.claims().subscribe().isPresent();
-        if (readsTopics || !claims.has("acl")) {
-            return;
-        }
-        if (Stream.of("acl.pub", "acl.sub", "acl.all").anyMatch(claims::has)
-                || (claims.value("acl") instanceof List<?> rules
-                        && rules.stream()
-                                .anyMatch(
-                                        each ->
-                                                each instanceof Map<?, ?> rule
-                                                        && rule.containsKey("topic")))) {
+        if (config.claims().publish().isEmpty() && aclRestricts(claims, "pub")) {
             throw claims.rejection(
-                    "acl",
-                    "acl restricts topics, but auth.jwt.publishClaim and subscribeClaim are not set");
+                    "acl", "acl restricts topics, but auth.jwt.publishClaim is not set");
         }
+        if (config.claims().subscribe().isEmpty() && aclRestricts(claims, "sub")) {
+            throw claims.rejection(
+                    "acl", "acl restricts topics, but auth.jwt.subscribeClaim is not set");
+        }
+    }
+
+    private static boolean aclRestricts(Claims claims, String action) throws AuthException {
+        return claims.has("acl")
+                && switch (claims.value("acl")) {
+                    case Map<?, ?> topics ->
+                            topics.containsKey(action) || topics.containsKey("all");
+                    case List<?> rules ->
+                            rules.stream()
+                                    .anyMatch(
+                                            each ->
+                                                    each instanceof Map<?, ?> rule
+                                                            && rule.containsKey("topic"));
+                    case null, default -> false;
+                };
+    }
+
+    /** A client can often get a token without its groups, by requesting fewer scopes. */
+    private Set<String> groups(Claims claims, String name) throws AuthException {
+        return claims.value(name) == null
+                        && config.claims().absentGroups() == JwtConfig.AbsentGroups.UNKNOWN
+                ? Set.of(Grant.UNKNOWN_GROUP)
+                : groupReader.read(claims, name);
     }
 
     private Grant grant(JWTClaimsSet token, Claims claims) throws AuthException {
         Optional<String> groups = config.claims().groups();
         return new Grant(
-                groups.isPresent() ? groupReader.read(claims, groups.get()) : Set.of(),
+                groups.isPresent() ? groups(claims, groups.get()) : Set.of(),
                 filters(config.claims().publish(), claims),
                 filters(config.claims().subscribe(), claims),
                 token.getExpirationTime()

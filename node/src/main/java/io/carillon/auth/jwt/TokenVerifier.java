@@ -149,7 +149,7 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
             return CompletableFuture.completedFuture(verdict);
         }
         Predicate<TrustedKeys> changed = fresh -> !fresh.matching(header).equals(candidates);
-        return cache.renewed(String.valueOf(header.getKeyID()), changed)
+        return cache.renewed(token.getSignature().toString(), changed)
                 .thenApply(
                         fresh ->
                                 candidates.isEmpty() || changed.test(fresh)
@@ -209,6 +209,16 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
     /** Completes when keys are first available, from the issuer or from disk. */
     public CompletableFuture<?> keysLoaded() {
         return keys.loaded();
+    }
+
+    /** Probes the introspection endpoint, and completes when it first responds. */
+    public CompletableFuture<?> introspectionReached() {
+        return introspection.orElseThrow().probe();
+    }
+
+    /** Completes when introspection first finds a token active. */
+    public CompletableFuture<?> introspectionUsed() {
+        return introspection.orElseThrow().used();
     }
 
     public Optional<ProviderStatus> keyStatus() {

@@ -198,6 +198,13 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
 
     private Role role(Claims claims, String name) throws AuthException, Refused {
         String claim = config.rolesClaim();
+        String hint =
+                config.rolesSeparator().isEmpty()
+                                && claims.textIfAny(claim)
+                                        .filter(text -> text.contains(" ") || text.contains(","))
+                                        .isPresent()
+                        ? " (if the string lists several, set admin.oidc.rolesSeparator)"
+                        : "";
         return claims.names(claim, config.rolesSeparator()).stream()
                 .flatMap(value -> Role.of(config.roles().getOrDefault(value, "")).stream())
                 .max(Comparator.naturalOrder())
@@ -205,8 +212,8 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
                         () ->
                                 new Refused(
                                         Code.PERMISSION_DENIED,
-                                        "%s has no role: no value of the claim %s is in admin.oidc.roles; ask an admin for access"
-                                                .formatted(name, claim)));
+                                        "%s has no role: no value of the claim %s is in admin.oidc.roles%s; ask an admin for access"
+                                                .formatted(name, claim, hint)));
     }
 
     private void requireCurrent(List<String> names, boolean admin, Proof signature, Instant expiry)

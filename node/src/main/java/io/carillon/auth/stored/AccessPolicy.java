@@ -6,6 +6,7 @@ import io.carillon.auth.acl.RuleSet;
 import io.carillon.auth.acl.StoredRules;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataTable;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ public final class AccessPolicy implements StoredRules {
     }
 
     private final Map<String, Group> groups = new ConcurrentHashMap<>();
+    private final Map<String, RuleSet> groupDenyRules = new ConcurrentHashMap<>();
     private final Set<String> revoked = ConcurrentHashMap.newKeySet();
     private final AtomicLong generation = new AtomicLong();
     private volatile Group everyone = Group.NONE;
@@ -49,6 +51,8 @@ public final class AccessPolicy implements StoredRules {
             }
         } else if (table.equals(AccessTables.GROUPS)) {
             groups.compute(key, (_, _) -> value == null ? null : compile("group " + key, value));
+            RuleSet denied = ofGroup(key).denyRules();
+            groupDenyRules.compute(key, (_, _) -> denied.isEmpty() ? null : denied);
         } else if (key.equals(AccessTables.ACL)) {
             everyone = compile("global ACL", value);
         } else if (key.equals(AccessTables.SETTINGS)) {
@@ -93,6 +97,7 @@ public final class AccessPolicy implements StoredRules {
     AccessPolicy copy() {
         AccessPolicy copy = new AccessPolicy();
         copy.groups.putAll(groups);
+        copy.groupDenyRules.putAll(groupDenyRules);
         copy.revoked.addAll(revoked);
         copy.everyone = everyone;
         copy.settings = settings;
@@ -169,6 +174,11 @@ public final class AccessPolicy implements StoredRules {
     @Override
     public RuleSet ofGroup(String name) {
         return groups.getOrDefault(name, Group.NONE).rules();
+    }
+
+    @Override
+    public Collection<RuleSet> groupDenyRules() {
+        return groupDenyRules.values();
     }
 
     @Override

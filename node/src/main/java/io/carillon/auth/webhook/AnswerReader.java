@@ -29,20 +29,16 @@ final class AnswerReader {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.webhook");
 
     /** Misspellings, and the fields of other brokers, in lower case and without separators. */
-    private static final Map<String, String> RESTRICTIONS =
+    private static final Map<String, List<String>> RESTRICTIONS =
             Map.of(
-                    "publish",
-                    "publish",
-                    "subscribe",
-                    "subscribe",
-                    "acl",
-                    "publish",
-                    "groups",
-                    "groups",
-                    "expiresat",
-                    "expiresAt",
-                    "expireat",
-                    "expiresAt");
+                    "publish", List.of("publish"),
+                    "publishacl", List.of("publish"),
+                    "subscribe", List.of("subscribe"),
+                    "subscribeacl", List.of("subscribe"),
+                    "acl", List.of("publish", "subscribe"),
+                    "groups", List.of("groups"),
+                    "expiresat", List.of("expiresAt"),
+                    "expireat", List.of("expiresAt"));
 
     private final WebhookConfig config;
     private final GroupReader groups;
@@ -92,10 +88,12 @@ final class AnswerReader {
 
     private Grant grant(Claims fields) throws AuthException {
         for (String name : fields.members()) {
-            String meant =
-                    RESTRICTIONS.get(
-                            name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", ""));
-            if (meant != null && fields.has(name) && !fields.has(meant)) {
+            String plain = name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
+            List<String> meant = RESTRICTIONS.getOrDefault(plain, List.of());
+            // A null list of topics is a restriction too.
+            boolean restricts =
+                    fields.has(name) || plain.equals("publish") || plain.equals("subscribe");
+            if (restricts && !meant.contains(name) && !meant.stream().allMatch(fields::has)) {
                 throw fields.rejection(
                         name,
                         name + " is not supported; use groups, publish, subscribe and expiresAt");

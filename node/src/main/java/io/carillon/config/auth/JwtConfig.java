@@ -28,6 +28,12 @@ public record JwtConfig(
         boolean disconnectOnKeyWithdrawal,
         Optional<IntrospectionConfig> introspection) {
 
+    /** What a token means by omitting its groups. */
+    public enum AbsentGroups {
+        UNKNOWN,
+        NONE
+    }
+
     /** Issuers at which any account or workload can request a token for any audience. */
     private static final Pattern OPEN_ISSUER =
             Pattern.compile(
@@ -77,6 +83,7 @@ public record JwtConfig(
             Optional<String> clientId,
             Optional<String> groups,
             Optional<NameSeparator> groupsSeparator,
+            AbsentGroups absentGroups,
             Optional<String> publish,
             Optional<String> subscribe) {}
 }

@@ -103,7 +103,7 @@ public final class JwtKeys {
                     PREFIX + "readyWithoutKeys",
                     Types.BOOLEAN,
                     "false",
-                    "Report ready even before the issuer's keys are loaded, while tokens are rejected");
+                    "Report ready even before the issuer's keys are loaded or introspection responds, while tokens are rejected");
 
     static final Key<Boolean> DISCONNECT_ON_KEY_WITHDRAWAL =
             KEYS.of(
@@ -172,6 +172,13 @@ public final class JwtKeys {
     static final Key<NameSeparator> GROUPS_SEPARATOR =
             NameSeparator.key(KEYS, PREFIX + "groupsSeparator");
 
+    static final Key<JwtConfig.AbsentGroups> ABSENT_GROUPS =
+            KEYS.of(
+                    PREFIX + "absentGroups",
+                    Types.choice(JwtConfig.AbsentGroups.class),
+                    "unknown",
+                    "The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none");
+
     static final Key<String> PUBLISH_CLAIM =
             KEYS.optional(
                     PREFIX + "publishClaim",
@@ -223,6 +230,7 @@ public final class JwtKeys {
                                 values.find(CLIENT_ID_CLAIM),
                                 values.find(GROUPS_CLAIM),
                                 values.find(GROUPS_SEPARATOR),
+                                values.get(ABSENT_GROUPS),
                                 values.find(PUBLISH_CLAIM),
                                 values.find(SUBSCRIBE_CLAIM)),
                         REQUIREMENTS.read(values),

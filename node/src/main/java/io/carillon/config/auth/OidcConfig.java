@@ -214,6 +214,7 @@ public record OidcConfig(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        JwtConfig.AbsentGroups.NONE,
                         Optional.empty(),
                         Optional.empty()),
                 REQUIREMENTS.read(values),

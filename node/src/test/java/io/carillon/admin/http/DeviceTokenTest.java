@@ -208,6 +208,71 @@ final class DeviceTokenTest extends AccessFixture {
         await().until(() -> readiness() == 200);
     }
 
+    @Test
+    void aNodeWithOpaqueTokensIsNotReadyAfterARestartUntilIntrospectionResponds() throws Exception {
+        provider = new FakeProvider();
+        String[] settings = {
+            "auth.jwt.issuer=" + provider.url(),
+            "auth.jwt.introspection.clientId=broker",
+            "auth.jwt.introspection.clientSecretFile="
+                    + Files.writeString(folder.resolve("secret"), "s")
+        };
+        provider.opaque.put("a", "{'active':true,'sub':'ann'}");
+        start(settings);
+        assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
+        assertEquals(ReasonCode.SUCCESS, login("any", "a"));
+        provider.down = true;
+        start(settings);
+        assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
+        assertEquals(503, readiness());
+        provider.down = false;
+        start(settings);
+        await().until(() -> readiness() == 200);
+    }
+
+    @Test
+    void aBadTokenDoesNotDelayTheKeyThatItNames() throws Exception {
+        startWith();
+        for (String keyId : List.of("first", "second")) {
+            assertEquals(
+                    ReasonCode.BAD_USER_NAME_OR_PASSWORD,
+                    login("", TokenIssuer.es256(keyId).token("bob")));
+            provider.signer = TokenIssuer.es256(keyId);
+            assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown, ''", "unknown, 'order: first-match'", "none, ''"})
+    void aTokenWithoutGroupsEscapesNoDenyRuleAndGainsNoAllowRule(String absent, String order)
+            throws Exception {
+        Path acl =
+                Files.writeString(
+                        folder.resolve("acl.yaml"),
+                        order
+                                + "\nrules: [{deny: all, group: guests, topics: [in/file]}, {allow: all, topics: ['in/#']}]");
+        startWith(
+                "auth.jwt.groupsClaim=rights",
+                "auth.jwt.absentGroups=" + absent,
+                "acl.file=" + acl);
+        try (UserClient ann = connect("", provider.sign(provider.claims("ann")));
+                UserClient bob = connect("", token("bob"))) {
+            ok(
+                    "PUT groups/night",
+                    "{'rules':[{'deny':'all','topics':['in/stored']},{'allow':'all','topics':['night']}]}");
+            assertTrue(ann.publishes("in/open"));
+            assertFalse(ann.publishes("night"));
+            for (String topic : List.of("in/file", "in/stored")) {
+                assertTrue(bob.publishes(topic));
+                assertEquals(absent.equals("none"), ann.publishes(topic));
+                assertEquals(absent.equals("none"), ann.subscribes(topic));
+            }
+            assertEquals(
+                    absent.equals("unknown"),
+                    ok("GET denials", "").toString().contains("auth.jwt.absentGroups"));
+        }
+    }
+
     private int readiness() throws IOException {
         URI url =
                 URI.create(

@@ -140,6 +140,22 @@ final class SecretLeakTest extends AccessFixture {
                 each -> assertClean(each + ThrowableProxyUtil.asString(each.getThrowableProxy())));
     }
 
+    @Test
+    void onlyAdminsSeeAStoredHeaderWithAnOrdinaryName() throws Exception {
+        start();
+        String reader = ok("POST tokens", "{'name':'r','role':'read'}").get("secret").getAsString();
+        ok(
+                "PUT sinks/h",
+                "{'topics':'a','http':{'url':'http://127.0.0.1:1/','headers':{'X-Team':'PLANTED'}}}");
+        var original = ok("GET sinks/h", "");
+        assertTrue(original.toString().contains("PLANTED"));
+        assertClean(node.send("GET connectors", "", "Authorization: Bearer " + reader).body());
+        var masked = node.send("GET sinks/h", "", "Authorization: Bearer " + reader).json();
+        assertClean(masked.toString());
+        ok("PUT sinks/h", masked.get("config").toString());
+        assertEquals(original, ok("GET sinks/h", ""));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"X-Key: PLANTED\nX-Other: 1", "Bearer PLANTED:1"})
     void aMalformedHeaderFileIsNotQuoted(String content) throws IOException {

@@ -34,6 +34,11 @@ final class ReplayAclTest {
 
     private record Global(RuleSet global) implements StoredRules {
         @Override
+        public List<RuleSet> groupDenyRules() {
+            return List.of();
+        }
+
+        @Override
         public boolean mayAffect(Identity identity) {
             return true;
         }

@@ -95,7 +95,7 @@ final class KeyCacheTest {
     }
 
     @Test
-    void aBadKeyIdIsNotLookedForAgainAndDoesNotHideARotation() {
+    void aBadTokenIsNotLookedForAgainAndDoesNotHideARotation() {
         holdsFirst();
         var bad = cache.renewed("bad", _ -> false);
         reads.get(1).complete(first);

@@ -91,6 +91,7 @@ final class TokenCheckTest {
                                 Optional.of("client_id"),
                                 Optional.of("realm.roles"),
                                 Optional.empty(),
+                                JwtConfig.AbsentGroups.NONE,
                                 Optional.of("https://example.org/publish"),
                                 Optional.empty()),
                         new TokenRequirements(

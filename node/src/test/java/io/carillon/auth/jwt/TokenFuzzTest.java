@@ -56,6 +56,7 @@ class TokenFuzzTest {
                                             Optional.empty(),
                                             Optional.of("a.groups"),
                                             Optional.empty(),
+                                            JwtConfig.AbsentGroups.NONE,
                                             Optional.of("publish"),
                                             Optional.of("subscribe")),
                                     new TokenRequirements(

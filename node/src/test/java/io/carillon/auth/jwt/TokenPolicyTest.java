@@ -28,6 +28,10 @@ final class TokenPolicyTest {
             # setting                     | claims                      | header typ | rejection
             requiredClaims=hd             | 'hd':[]                     |            |
             requiredClaims=hd             | 'hd':null                   |            | no claim hd
+            requiredClaims=hd             | 'hd':''                     |            | false or blank
+            requiredClaims=ok             | 'ok':false                  |            | false or blank
+            requiredClaims=ok             | 'ok':'false'                |            | false or blank
+            requiredClaims=ok=false       | 'ok':false                  |            |
             requiredClaims=hd=a,hd=b      | 'hd':['x','b']              |            |
             requiredClaims=hd=a           | 'hd':'a b'                  |            | requiredClaims
             requiredClaims=hd=a,ok=true   | 'hd':'a','ok':true          |            |
@@ -50,6 +54,9 @@ final class TokenPolicyTest {
             userClaim=sub                 | 'cnf':{'jkt':'a'}           |            | cnf to auth.jwt.ignoredClaims
             ignoredClaims=cnf             | 'cnf':{'jkt':'a'}           |            |
             userClaim=sub                 | 'acl':{'pub':['a']}         |            | acl to auth.jwt.ignoredClaims
+            userClaim=sub                 | 'acl':{'pub':null}          |            | publishClaim
+            publishClaim=acl.pub          | 'acl':{'sub':['a']}         |            | subscribeClaim
+            subscribeClaim=acl.all        | 'acl':{'all':['a']}         |            | publishClaim
             publishClaim=acl.pub          | 'acl':{'pub':['a']}         |            |
             userClaim=sub                 | 'acl':{'paths':['a']}       |            |
             userClaim=email       | 'email':'a','email_verified':false  |            | not verified

@@ -57,13 +57,21 @@ final class AnswerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"acl", "expire_at", "expires_at", "Publish"})
+    @CsvSource({"acl", "expire_at", "expires_at", "Publish", "publish_acl", "subscribe_acl"})
     void anUnsupportedRestrictionRejectsUnlessItIsIgnored(String field) {
         String json = "{\"result\":\"allow\",\"" + field + "\":1}";
         String message = assertThrows(AuthException.class, () -> ANSWERS.parse(json)).getMessage();
         assertTrue(message.contains("add " + field + " to auth.http.ignoredFields"), message);
         assertTrue(
                 new Answers("auth.http.ignoredFields=" + field).identity(json, login).isPresent());
+    }
+
+    @Test
+    void anUnsupportedRestrictionNeedsAllItsReplacements() {
+        String start = "{\"result\":\"allow\",\"publish\":[],";
+        assertTrue(ANSWERS.identity(start + "\"Subscribe\":null}", login).isEmpty());
+        assertTrue(ANSWERS.identity(start + "\"acl\":[]}", login).isEmpty());
+        assertTrue(ANSWERS.identity(start + "\"acl\":[],\"subscribe\":[]}", login).isPresent());
     }
 
     @Test
