@@ -15,6 +15,7 @@ import io.carillon.simulation.world.SimNode;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ public final class Baseline {
                 try (Cursor cursor =
                         node.core().store().cursor(space, new byte[] {0}, new byte[] {-1})) {
                     for (boolean more = cursor.seek(new byte[] {0}); more; more = cursor.next()) {
-                        String kind = kindOf(space, cursor.key());
+                        String kind = kindOf(node, space, cursor.key());
                         if (kind != null && seen.add(ByteBuffer.wrap(cursor.key()))) {
                             values.merge(kind + " rows", 1L, Long::sum);
                         }
@@ -152,10 +153,18 @@ public final class Baseline {
         return values;
     }
 
-    private static @Nullable String kindOf(Space space, byte[] key) {
+    private static @Nullable String kindOf(SimNode node, Space space, byte[] key) {
         if (space.equals(Spaces.COUNTERS)) {
             char evicted = EvictedKeys.kindOf(key);
-            if (evicted != 0 && evicted != EvictedKeys.TOTALS && evicted != EvictedKeys.PAGE) {
+            if (evicted == EvictedKeys.PROGRESS) {
+                // It lasts as long as its session, and those of sinks and work queues remain.
+                byte[] session = Arrays.copyOfRange(key, key.length - Long.BYTES, key.length);
+                return node.core().store().get(Spaces.SESSIONS, session) == null
+                        ? "orphaned broadcast progress"
+                        : null;
+            } else if (evicted != 0
+                    && evicted != EvictedKeys.TOTALS
+                    && evicted != EvictedKeys.PAGE) {
                 return "eviction '" + evicted + "'";
             } else if (FEATURE_ROWS.indexOf(FeatureKeys.kindOf(key)) >= 0) {
                 return "feature '" + FeatureKeys.kindOf(key) + "'";
