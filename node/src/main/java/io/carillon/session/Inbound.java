@@ -83,6 +83,9 @@ public final class Inbound {
         /** It came on an earlier connection, and gets no PUBREC until it is retransmitted. */
         private boolean orphaned;
 
+        /** It was routed before its session's eviction, and has not been retransmitted since. */
+        private boolean evicted;
+
         private boolean restored;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
@@ -179,6 +182,19 @@ public final class Inbound {
         for (Exchange each : exchanges.values()) {
             cameAgain(each);
             each.outcome = PublishOutcome.Stored.STORED;
+            each.evicted = true;
+        }
+    }
+
+    /**
+     * Ends an exchange from before an eviction if the packet is a new message with its identifier,
+     * as from a rebooted device. A retransmission would have DUP, or precede all new messages.
+     */
+    public void closeIfForgotten(Publish packet, Effects effects) {
+        Exchange known = pastRestored && !packet.dup() ? exchanges.get(packet.packetId()) : null;
+        if (known != null && known.evicted) {
+            close(known.packetId);
+            effects.append(new InboundCompleted(session, known.packetId));
         }
     }
 
@@ -231,6 +247,7 @@ public final class Inbound {
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
         pastRestored |= exchange.sequence.number() > lastRestored;
+        exchange.evicted = false;
         exchange.message = packet.message();
         exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;

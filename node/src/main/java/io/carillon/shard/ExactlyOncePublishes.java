@@ -107,6 +107,7 @@ final class ExactlyOncePublishes {
         shard.journal().requireRoom();
         ShardRouter router = shard.publisher().get();
         Topic topic = packet.message().topic();
+        session.inbound().closeIfForgotten(packet, effects);
         boolean isNew = !session.inbound().knows(packet.packetId());
         PublishOutcome obstacle =
                 router.isInSync()

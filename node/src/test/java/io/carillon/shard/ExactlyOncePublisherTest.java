@@ -225,7 +225,36 @@ class ExactlyOncePublisherTest {
     }
 
     @Test
+    void aRebootedDeviceMayReuseAnIdentifierAfterAnEviction() {
+        reconnectAfterEviction();
+        publisher.send(publish(2, "y", false), publish(1, "z", false));
+        publisher.take();
+        assertEquals(List.of("clean x", "clean y", "clean z"), node.deliveryLoop.got);
+    }
+
+    @Test
+    void aRetransmissionAfterAnEvictionMayLackDupOrFollowANewMessage() {
+        reconnectAfterEviction();
+        publisher.send(publish(1, "x", false), publish(2, "y", false), publish(1, "x", false));
+        publisher.take();
+        assertEquals(List.of("clean x", "clean y"), node.deliveryLoop.got);
+
+        reconnectAfterEviction();
+        publisher.send(publish(2, "y", false), publish(1, "x", true));
+        publisher.take();
+        assertEquals(List.of("clean x", "clean y"), node.deliveryLoop.got);
+    }
+
+    @Test
     void aRetransmissionAfterAnEvictionDoesNotReachACleanSessionAgain() {
+        reconnectAfterEviction();
+        publisher.send(publish(1, "x", true));
+        assertEquals(List.of("pubrec #1"), publisher.take());
+        assertEquals(List.of("clean x"), node.deliveryLoop.got);
+    }
+
+    /** Message x is routed, and its identifier 1 is not released. */
+    private void reconnectAfterEviction() {
         node = TestNode.start(1, TestNode.evicting(TestNode.SETTINGS, 0));
         node.trie.subscribe(
                 RecordingLoop.subscriber("clean"), TestClient.subscription("a", QoS.EXACTLY_ONCE));
@@ -235,9 +264,6 @@ class ExactlyOncePublisherTest {
         node.advanceSeconds(2);
         assertEquals(1, node.metrics.sessionsEvicted.get());
         publisher = TestClient.durable(node, "p");
-        publisher.send(publish(1, "x", true));
-        assertEquals(List.of("pubrec #1"), publisher.take());
-        assertEquals(List.of("clean x"), node.deliveryLoop.got);
     }
 
     @Test
