@@ -104,7 +104,8 @@ final class DeterminismRule {
                     // Durations for histograms and the log.
                     "cluster.link.outbound.Sender",
                     "cluster.replication.TimedSync.sync",
-                    "shard.store.Journal",
+                    "shard.store.Journal.appendNow",
+                    "shard.store.Journal.committed",
                     "timing.ThrottledLog",
                     // Secret keys of hash tables.
                     "auth.KeyedHash.random",
