@@ -156,7 +156,7 @@ public final class ClientService {
         }
         T open = parts.add("listeners", acceptor.open());
         ShutdownDelay delay = new ShutdownDelay(core.readiness(), delayMillis);
-        parts.addStep("readiness", () -> delay.begin(environment.background()));
+        parts.addDelay("readiness", () -> delay.begin(environment.background()));
         return open;
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,10 @@ public final class ShutdownStack implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private record Part(
-            String name, @Nullable AutoCloseable closing, Callable<CompletableFuture<?>> stop) {}
+            String name,
+            @Nullable AutoCloseable closing,
+            boolean interruptible,
+            Callable<CompletableFuture<?>> stop) {}
 
     private final Deque<Part> parts = new ArrayDeque<>();
 
@@ -27,6 +31,7 @@ public final class ShutdownStack implements Reloadable, AutoCloseable {
                 new Part(
                         name,
                         part,
+                        false,
                         () -> {
                             part.close();
                             return CompletableFuture.completedFuture(null);
@@ -36,7 +41,12 @@ public final class ShutdownStack implements Reloadable, AutoCloseable {
 
     /** Adds a step that takes time. Its result must complete within a bounded time. */
     void addStep(String name, Callable<CompletableFuture<?>> step) {
-        parts.push(new Part(name, null, step));
+        parts.push(new Part(name, null, false, step));
+    }
+
+    /** Adds a step that only waits, so an interrupt may end it early. */
+    void addDelay(String name, Callable<CompletableFuture<?>> delay) {
+        parts.push(new Part(name, null, true, delay));
     }
 
     public boolean isEmpty() {
@@ -63,11 +73,33 @@ public final class ShutdownStack implements Reloadable, AutoCloseable {
                 });
     }
 
-    /** Closes all parts; a second call finds none. Blocks. */
+    /** Closes all parts; a second call finds none. Blocks. An interrupt only skips delays. */
     @Override
     public void close() {
+        boolean interrupted = false;
         while (!isEmpty()) {
-            closeNext().join();
+            interrupted |= Thread.interrupted(); // or parts would not wait for their threads
+            if (parts.element().interruptible()) {
+                CompletableFuture<?> delay = closeNext();
+                interrupted = interrupted || !await(delay);
+            } else {
+                closeNext().join();
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** False if the thread was interrupted. */
+    private static boolean await(CompletableFuture<?> delay) {
+        try {
+            delay.get();
+            return true;
+        } catch (InterruptedException _) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
         }
     }
 
