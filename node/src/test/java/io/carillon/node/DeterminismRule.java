@@ -42,6 +42,7 @@ final class DeterminismRule {
                     "node.cluster.messaging.AdminProtocol.asked",
                     "api",
                     "bridge",
+                    "certificate",
                     "sink",
                     "logging",
                     "pem",
