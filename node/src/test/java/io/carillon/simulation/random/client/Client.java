@@ -169,7 +169,7 @@ public final class Client {
         connections.add(attempt);
         if (options.hasWill) {
             attempt.will =
-                    run.newMessage("data/will", QoS.EXACTLY_ONCE, run.world.chance(10) ? 3_000 : 8);
+                    run.newMessage("data/will", QoS.EXACTLY_ONCE, run.world.chance(50) ? 1_500 : 8);
             attempt.will.isWill = true;
             attempt.will.transmissions = 1;
         }

@@ -18,7 +18,9 @@ public final class Clients {
 
     public Client persistent(String id) {
         Client client = new Client(run, id);
-        client.options.hasWill = run.plan.has(Feature.WILLS) && run.plan.chance(id + " will", 40);
+        client.options.hasWill =
+                run.plan.has(Feature.WILLS)
+                        && run.plan.chance(id + " will", run.plan.pick("wills", 30, 90));
         all.add(client);
         return client;
     }

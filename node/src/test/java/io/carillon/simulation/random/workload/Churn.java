@@ -28,6 +28,23 @@ public final class Churn implements Workload {
         run.repeat(
                 run.plan.pick("churn", 300, 1_000, 2_000),
                 () -> clients.anyVictim().ifPresent(this::leave));
+        // A gateway restarts, and its clients return before their old connections time out.
+        run.repeat(
+                15_000,
+                () -> {
+                    for (int i = 0; i < 8; i++) {
+                        run.world.in(
+                                run.world.upTo(2_000),
+                                () ->
+                                        clients.anyVictim()
+                                                .filter(_ -> run.active)
+                                                .ifPresent(
+                                                        client ->
+                                                                client.goOffline(
+                                                                        Connection.End.TAKEOVER,
+                                                                        0)));
+                    }
+                });
     }
 
     private void leave(Client client) {
