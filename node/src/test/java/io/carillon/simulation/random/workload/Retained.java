@@ -18,11 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** P6: every subscription, on any node, gets the latest retained message of each topic. */
 public final class Retained implements Workload {
     private static final List<String> TOPICS =
-            List.of("data/state/a", "data/state/b", "data/state/c", "data/state/d");
+            IntStream.range(0, 12).mapToObj(i -> "data/state/" + i).toList();
 
     private final RunContext run;
     private final Clients clients;
@@ -45,14 +46,15 @@ public final class Retained implements Workload {
     }
 
     private String drawFilter(String reader) {
-        return run.plan.pick(reader + " filter", "data/state/#", "+/state/+", "data/state/a");
+        return run.plan.pick(reader + " filter", "data/state/#", "+/state/+", "data/state/1");
     }
 
     @Override
     public void start() {
         Runnable update =
                 () -> {
-                    String topic = run.any(TOPICS);
+                    // It moves on, so that no later write hides a wrong value.
+                    String topic = TOPICS.get((int) (run.now() / 6_000 % TOPICS.size()));
                     for (int i = run.world.upTo(3); i >= 0 && writer.canPublish(); i--) {
                         write(topic, run.world.chance(15) ? 0 : 4 + run.world.upTo(100));
                     }
@@ -66,6 +68,14 @@ public final class Retained implements Workload {
                         write(written.getLast().topic, 8);
                     }
                 };
+        run.repeat(
+                1_000,
+                () -> {
+                    Connection connection = writer.connection();
+                    if (writer.isConnected() && !writer.isServed() && !connection.node.isReady()) {
+                        writer.goOffline(Connection.End.TAKEOVER, 0);
+                    }
+                });
         Client poller = readers.getFirst();
         run.repeat(
                 2_000,
