@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
@@ -361,6 +362,29 @@ class RetainedTest {
         client.channel.congested = false;
         node.shards.execute("c", client.channel.attachment(), SessionCommand.WRITABLE);
         assertEquals(List.of("kept/0=", "kept/1=new"), client.takeMessages());
+    }
+
+    /** Its live copy may still arrive, and would otherwise be a duplicate at QoS 2. */
+    @Test
+    void theCurrentValueAfterADroppedUpdateIsMarkedAsRetained() {
+        node =
+                TestNode.start(
+                        2,
+                        new ShardSettings(
+                                new QueueLimits(1, 1 << 20, false, 10),
+                                true,
+                                100,
+                                100,
+                                1 << 20,
+                                100_000));
+        TestClient client = TestClient.durable(node, "c").subscribe("kept", QoS.AT_LEAST_ONCE);
+        node.publishRetained("kept", "queued", QoS.AT_LEAST_ONCE);
+        node.publishRetained("kept", "dropped", QoS.AT_LEAST_ONCE);
+        assertEquals(List.of("publish kept=queued q1 #1"), client.take());
+
+        client.send(new Puback(1));
+
+        assertEquals(List.of("publish kept=dropped q1 #2 retain"), client.take());
     }
 
     /** Who was too slow for new values has them in the end, one by one or all anew. */

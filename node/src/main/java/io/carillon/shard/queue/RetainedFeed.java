@@ -383,8 +383,12 @@ public final class RetainedFeed implements Client.Feed {
         if (!hasRoom(current) || !shard.journal().takesMore()) {
             return false;
         }
-        // [MQTT3-3.3.1-8] if it comes by a new subscription
-        boolean retain = !current.lookup.missed() || subscription.options().retainAsPublished();
+        // [MQTT3-3.3.1-8] for a new subscription. At QoS 1 and 2, the flag also tells the value
+        // of a missed topic from its live copy, which may still be on its way.
+        boolean retain =
+                !current.lookup.missed()
+                        || qos.acknowledged()
+                        || subscription.options().retainAsPublished();
         writer.add(message, qos, retain, subscription.identifier());
         move(current, cursor(current).past(topic, shard.shardCount()));
         acknowledge();
