@@ -216,6 +216,12 @@ final class PublishIntake {
         if (unstored && !publication.keepsItsNumber()) {
             boolean dropped = rejections.contains(sequence, Rejections.dropped(via));
             arrival.done(dropped ? RetainedStore.FULL : rejectedBefore(sequence, via));
+        } else if (unstored
+                && (arrival.purpose instanceof Purpose.Matching
+                        || arrival.purpose instanceof Purpose.Appending)
+                && deduplication.isOvertaken(
+                        publication, sequence, via, Rejections.unstored(via))) {
+            arrival.done(REJECTED_BEFORE);
         } else if (blocked) {
             arrival.overflowed = true;
             queues.refuse(publication, arrival.targets, arrival);

@@ -1,5 +1,6 @@
 package io.carillon.shard.queue;
 
+import io.carillon.metadata.Capability;
 import io.carillon.record.DeduplicationRow;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Rows;
@@ -85,6 +86,26 @@ public final class DeduplicationTable {
         }
         lastRead = clustered ? taken(source) : stored(source);
         return lastRead.has(sequence.number());
+    }
+
+    /**
+     * Whether a rejected message may no longer be stored, because the receiver may have a later
+     * one. After a failover the cluster repeats messages itself, also those of MQTT 5 publishers,
+     * which have no {@link OrderFences}.
+     */
+    public boolean isOvertaken(
+            Publication publication,
+            PublishSequence sequence,
+            @Nullable String via,
+            String rejection) {
+        return publication.attempt() == null
+                && publication.source() == Publication.Source.PUBLISHER
+                && shard.settings().isClustered()
+                && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS)
+                && !rejections.containsAllAfter(
+                        sequence,
+                        taken(new PublishSource(sequence.session(), via)).newest(),
+                        rejection);
     }
 
     private TakenNumbers taken(PublishSource source) {

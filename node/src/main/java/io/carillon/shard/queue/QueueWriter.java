@@ -10,6 +10,7 @@ import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.EvictedSessions;
@@ -164,6 +165,17 @@ public final class QueueWriter {
             shard.metrics().duplicates.increment();
             commits.tell(receipt, before);
             return;
+        }
+        for (Target target : lacking) {
+            DurableSubscriber queue = (DurableSubscriber) target.subscriber();
+            if (deduplication.isOvertaken(publication, sequence, via, Rejections.of(queue))) {
+                PublishOutcome.Reason reason =
+                        queue.kind() == QueueKind.WORK_QUEUE
+                                ? PublishOutcome.Reason.WORK_QUEUE_FULL
+                                : PublishOutcome.Reason.SINK_FULL;
+                commits.tell(receipt, reason.because(Placement.isFull(queue)));
+                return;
+            }
         }
         if (!hasRoom()) {
             for (Target target : lacking) {

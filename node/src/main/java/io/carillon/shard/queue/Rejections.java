@@ -104,6 +104,21 @@ public final class Rejections {
         return !row(source(sequence, kind), sequence).has(sequence.number());
     }
 
+    /** Whether all numbers after this one, up to the newest, were rejected in the same way. */
+    boolean containsAllAfter(PublishSequence sequence, long newest, String kind) {
+        TakenNumbers row = TakenNumbers.NONE;
+        for (long number = newest; number > sequence.number(); number--) {
+            PublishSequence later = new PublishSequence(sequence.session(), number, true);
+            if (row.newest() != end(later)) {
+                row = row(source(later, kind), later);
+            }
+            if (row.has(number)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public void set(PublishSequence sequence, String kind, boolean refused) {
         PublishSource source = source(sequence, kind);
         TakenNumbers before = row(source, sequence);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,9 @@ class ResendOrderTest {
         NONE,
         RECONNECT,
         LEADER_TRANSFER,
-        LEADER_CRASH
+        LEADER_CRASH,
+        /** Only after the later messages. */
+        LATE_PUBLISHER_FAILOVER
     }
 
     private Fixture fixture;
@@ -60,6 +63,15 @@ class ResendOrderTest {
                 List.of(0, 1, 2, 5, 6, 7));
     }
 
+    /** The publisher's next leader repeats the messages whose rejection it has not reported. */
+    @Test
+    void aFailoverDoesNotStoreARejectedMessageBehindLaterOnes() {
+        run(
+                new Cell(true, Entry.MQTT5_QOS2, Receiver.SLOW_SINK, Condition.FULL_BY_COUNT),
+                Event.LATE_PUBLISHER_FAILOVER,
+                List.of(0, 1, 2, 5, 6, 7));
+    }
+
     private void run(Cell cell, Event event, List<Integer> expected) {
         fixture = new Fixture(cell, 1);
         ClientSource source = new ClientSource(fixture);
@@ -85,6 +97,10 @@ class ResendOrderTest {
                     each -> assertEquals(ALL, each.received.order(), "a bystander does not wait"));
         }
 
+        if (event == Event.LATE_PUBLISHER_FAILOVER) {
+            fixture.nodes.transfer(fixture.homeShard, fixture.subscriberNode);
+            fixture.run(1_000);
+        }
         backend.stalled = false;
         fixture.awaitIdle(List.of(publisher));
         awaitMessages(destination, expected.size());
@@ -108,7 +124,7 @@ class ResendOrderTest {
     private void cause(Event event) {
         int leader = fixture.nodes.leaderOf(fixture.shard);
         switch (event) {
-            case NONE -> {}
+            case NONE, LATE_PUBLISHER_FAILOVER -> {}
             case RECONNECT -> {
                 publisher.goOffline();
                 publisher.goOnline();
