@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
@@ -25,7 +26,9 @@ final class QueueOverflowTest extends AccessFixture {
         start("node.initialFeatureLevel=2", "storage.queueBudget=0", "storage.fsync=os");
         subscribeAndLeave();
         assertFalse(client().contains("\"mayBorrow\":true"));
-        command("(?s).*is now 3.*borrow from the disk budget.*", "cluster finalize");
+        command(
+                "(?s).*is now " + FeatureLevel.LATEST + ".*borrow from the disk budget.*",
+                "cluster finalize");
         assertTrue(client().contains("\"mayBorrow\":true"));
 
         // 128 of these are the share.
