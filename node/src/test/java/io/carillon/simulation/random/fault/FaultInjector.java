@@ -85,7 +85,7 @@ public final class FaultInjector {
             SimNode node = run.any(run.nodes);
             if (nodes.isRunning(node) && inject(fault, node, outages.drawMillis())) {
                 run.injected.merge(fault, 1, Integer::sum);
-                pausedUntil = run.world.chance(outage ? 80 : 2) ? run.now() + 14_000 : 0;
+                pausedUntil = run.world.chance(outage ? 80 : 2) ? run.now() + 16_000 : 0;
                 if (fault.disturbs() && run.plan.has(Feature.CHURN) && run.world.chance(25)) {
                     run.world.in(run.world.upTo(1_000), () -> clients.flee(node));
                 }

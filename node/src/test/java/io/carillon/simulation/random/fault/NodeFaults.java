@@ -75,13 +75,15 @@ final class NodeFaults {
             return false;
         }
         SimNode other = run.any(followers);
-        long millis = 10_000 + run.world.upTo(5_000);
+        long millis = 12_000 + run.world.upTo(4_000);
         crash(other, millis);
         // The leader hangs first, so that messages are in flight to it.
         SimNode node = run.cluster.nodes().get(leader);
-        long hangMillis = run.world.upTo(1_500);
+        long hangMillis = 100 + run.world.upTo(800);
         node.pause(hangMillis);
-        run.bursts.forEach(Runnable::run);
+        for (int i = 0; i < 2; i++) {
+            run.world.in(40L * i, () -> run.bursts.forEach(Runnable::run));
+        }
         return outages.begin(
                 node + " hangs",
                 hangMillis,
