@@ -52,7 +52,7 @@ final class TextFilesTest {
                     "io.carillon.api.cli.Restoration",
                     "io.carillon.api.access.SocketTable",
                     "io.carillon.node.BackupRestore",
-                    "io.carillon.node.LastKnownTime",
+                    "io.carillon.node.SystemVolume",
                     "io.carillon.storage.rocks.DataDirectory",
                     "io.carillon.storage.rocks.Diagnosis");
 

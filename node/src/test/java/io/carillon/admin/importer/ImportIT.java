@@ -3,6 +3,7 @@ package io.carillon.admin.importer;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.carillon.api.cli.importer.Imported;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawConnection;
@@ -75,7 +76,7 @@ final class ImportIT {
             ctl.expect("carillon/imports/", "retained", "list", RECEIPTS);
             ctl.expect("1 .all nodes support 3", "cluster", "status");
             ctl.expect("can be raised to 3", "cluster", "finalize", "--dry-run");
-            ctl.expect("is now 3", "cluster", "finalize");
+            ctl.expect("is now " + FeatureLevel.LATEST, "cluster", "finalize");
             ctl.expect("is already 3", "cluster", "finalize");
             Awaitility.await("the receipt moves to the metadata store")
                     .atMost(RawConnection.DEADLINE)
