@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Crashes, restarts, pauses and wrong clocks. */
 final class NodeFaults {
+    private static final long SECOND_FAILURE_MILLIS = 4_000;
+
     private final RunContext run;
     private final Outages outages;
     private final List<SimNode> keptDown = new ArrayList<>();
@@ -75,24 +77,27 @@ final class NodeFaults {
             return false;
         }
         SimNode other = run.any(followers);
-        long millis = 12_000 + run.world.upTo(4_000);
-        crash(other, millis);
-        // The leader hangs first, so that messages are in flight to it.
-        SimNode node = run.cluster.nodes().get(leader);
-        long hangMillis = 100 + run.world.upTo(800);
-        node.pause(hangMillis);
-        for (int i = 0; i < 2; i++) {
-            run.world.in(40L * i, () -> run.bursts.forEach(Runnable::run));
+        long millis = 10_000 + run.world.upTo(4_000);
+        // One after the other, so that the cluster is serving when the quorum goes.
+        run.world.in(
+                SECOND_FAILURE_MILLIS, () -> hangAndCrash(run.cluster.leaderOf(shard), millis));
+        return crash(other, SECOND_FAILURE_MILLIS + millis);
+    }
+
+    private void hangAndCrash(int number, long millis) {
+        if (number < 0 || !run.active) {
+            return;
         }
-        return outages.begin(
+        SimNode node = run.cluster.nodes().get(number);
+        long hangMillis = 300 + run.world.upTo(600);
+        outages.begin(
                 node + " hangs",
                 hangMillis,
-                () -> {},
-                () -> {
-                    if (run.active) {
-                        crash(node, millis);
-                    }
-                });
+                () -> node.pause(hangMillis),
+                () -> crash(node, millis));
+        for (int i = 0; i < 2; i++) {
+            run.world.in(100L * i, () -> run.bursts.forEach(Runnable::run));
+        }
     }
 
     boolean restart(SimNode node) {

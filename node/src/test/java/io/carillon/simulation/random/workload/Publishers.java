@@ -48,7 +48,7 @@ public final class Publishers implements Workload {
             Runnable one = () -> publish(publisher, QoS.of(run.any(levels)));
             Runnable burst =
                     () -> {
-                        int spacing = run.world.upTo(8);
+                        int spacing = run.world.upTo(run.world.chance(50) ? 5 : 25);
                         for (int i = 1 + run.world.upTo(9); i >= 0; i--) {
                             run.world.in((long) i * spacing, one);
                         }

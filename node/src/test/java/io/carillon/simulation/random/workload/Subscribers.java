@@ -21,8 +21,9 @@ public final class Subscribers implements Workload {
     public Subscribers(RunContext run, Clients clients) {
         this.run = run;
         Plan plan = run.plan;
-        add(clients.persistent("sub1"));
-        add(clients.persistent("sub2"));
+        for (int i = plan.nodes() == 5 ? 5 : 2; i > 0; i--) {
+            add(clients.persistent("sub" + i));
+        }
         if (plan.has(Feature.CLEAN_SESSIONS)) {
             add(clients.clean("clean1"));
             add(clients.clean("clean2"));
