@@ -33,8 +33,8 @@ final class StoredRowsTest {
                     "Unordered.scanMillis", // once messages have expired out of order
                     "Unordered.scanSeq");
 
-    /** Written from feature level 4 on. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED = Set.of();
+    /** No release writes these yet. The archives of the next release must have them. */
+    private static final Set<String> UNRELEASED = Set.of("Ban.exemptsAdmins");
 
     private static final int SHARDS = 16;
 

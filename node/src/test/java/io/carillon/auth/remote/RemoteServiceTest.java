@@ -48,7 +48,7 @@ final class RemoteServiceTest {
         try (RemoteService service =
                 new RemoteService(new RemoteConfig(url, Optional.empty(), 10_000))) {
             assertEquals("{}", service.get("application/jwk-set+json").get());
-            assertEquals("{}", service.post("{}").get());
+            assertEquals("{}", service.post("{}").get().body());
         }
         assertEquals(
                 List.of("application/jwk-set+json", "application/json"),
