@@ -141,7 +141,9 @@ public final class Connection implements SimSocket.Listener {
     private void checkFenced(Packet packet) {
         Published message =
                 packet instanceof Publish publish ? run.identify(publish.message()) : null;
-        if (message != null && message.sentAt > replacedAt
+        // QoS 0 needs no lease, so a cut-off node still passes it between its own clients.
+        boolean fenced = message != null && (message.qos != QoS.AT_MOST_ONCE || node.isReady());
+        if (fenced && message.sentAt > replacedAt
                 || packet instanceof Puback ack
                         && ack.packetId() == Outbox.FENCE_PACKET_ID
                         && !ack.reason().isError()) {

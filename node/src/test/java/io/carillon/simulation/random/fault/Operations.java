@@ -99,7 +99,10 @@ final class Operations {
                 .decommission()
                 .whenComplete(
                         (_, failure) -> {
-                            if (failure != null) {
+                            // After a crash at the very end, the node refuses to start.
+                            if (failure != null
+                                    && !String.valueOf(node.obstacle())
+                                            .contains("has been decommissioned")) {
                                 run.world.in(1_000, () -> decommission(node));
                                 return;
                             }

@@ -44,11 +44,17 @@ public final class Trace {
                         .map(each -> " " + each.group().strip() + " ")
                         .toList();
         Predicate<String> isAbout =
-                line -> subjects.stream().anyMatch(line::contains) || line.contains(" ERROR ");
+                line ->
+                        subjects.stream().anyMatch(line::contains)
+                                || violation.check() == Check.ERROR && line.contains(" ERROR ");
         List<String> relevant =
                 new ArrayList<>(
                         lines.stream()
-                                .filter(isAbout.or(line -> line.contains(" FAULT ")))
+                                .filter(
+                                        isAbout.or(
+                                                line ->
+                                                        line.contains(" FAULT ")
+                                                                && !line.contains(" ends: ")))
                                 .toList());
         while (relevant.stream().anyMatch(isAbout) && !isAbout.test(relevant.getLast())) {
             relevant.removeLast();
