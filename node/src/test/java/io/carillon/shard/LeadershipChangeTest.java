@@ -579,7 +579,26 @@ class LeadershipChangeTest {
         return receipt.outcome();
     }
 
+    /**
+     * A next leader would not drop the messages behind it, which would then overtake its resend.
+     */
+    @Test
+    void aNumberedMessageOfAFormerConnectionIsStored() {
+        FakeChannel anna = attach("anna");
+        subscribe("anna", anna, FILTER);
+        others.answer();
+        run();
+        assertEquals(ReasonCode.SUCCESS, give("new", 1, 8, new PublishSequence(-5, 1, false)));
+        assertEquals(ReasonCode.SUCCESS, give("old", 2, 7, new PublishSequence(-5, 2, false)));
+        assertEquals(2, anna.sent.stream().filter(Publish.class::isInstance).count());
+    }
+
     private @Nullable ReasonCode give(String text, long number, long attachment) {
+        return give(text, number, attachment, null);
+    }
+
+    private @Nullable ReasonCode give(
+            String text, long number, long attachment, @Nullable PublishSequence sequence) {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
         Publication publication =
                 new Publication(
@@ -588,7 +607,7 @@ class LeadershipChangeTest {
                         false,
                         "publisher",
                         attachment,
-                        new PublishSequence(-5, number, false));
+                        sequence);
         ShardMessage.Order order = new ShardMessage.Order(-5, number, number);
         shards.give(
                 0,

@@ -31,7 +31,7 @@ public final class StalePublishFilter {
     public boolean isStale(Publication publication) {
         String publisher = publication.publisherId();
         long attachment = publication.attachment();
-        if (publisher == null || attachment == 0 || publication.keepsItsNumber()) {
+        if (publisher == null || attachment == 0 || publication.sequence() != null) {
             return false;
         }
         if (attachment != lastNewest || !publisher.equals(lastPublisher)) {
