@@ -1,6 +1,5 @@
 package io.carillon.node;
 
-
 import io.carillon.loop.GuardedClock;
 import io.carillon.node.environment.DataVolume;
 import io.carillon.node.environment.Environment;

@@ -74,7 +74,7 @@ final class ImportIT {
             assertFalse(ctl.run("retained", "list").contains("moved/"));
 
             ctl.expect("carillon/imports/", "retained", "list", RECEIPTS);
-            ctl.expect("1 .all nodes support 3", "cluster", "status");
+            ctl.expect("1 .all nodes support " + FeatureLevel.LATEST, "cluster", "status");
             ctl.expect("can be raised to 3", "cluster", "finalize", "--dry-run");
             ctl.expect("is now " + FeatureLevel.LATEST, "cluster", "finalize");
             ctl.expect("is already 3", "cluster", "finalize");
