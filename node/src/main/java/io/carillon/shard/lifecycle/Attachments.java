@@ -251,6 +251,9 @@ public final class Attachments {
             if (willDue) {
                 sessions.replaced(client, old != null && old.holdsPublish());
             }
+        } else if (resumed && row != null && row.hasWill() && row.willDelaySeconds() == 0) {
+            // The former leader stored the end of the connection, but not the will's own row.
+            sessions.publishWill(client);
         }
         if (!resumed) {
             sessions.end(client); // [MQTT-3.1.2-4] [MQTT3-3.1.2-6]
