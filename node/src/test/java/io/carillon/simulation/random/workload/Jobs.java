@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.Shards;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
@@ -21,6 +22,7 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Settings;
 import java.util.ArrayList;
@@ -45,6 +47,8 @@ public final class Jobs implements Workload {
     private final Inbox finished = new Inbox();
     private final Map<Integer, Connection> finishedBy = new HashMap<>();
     private final Set<Integer> failed = new HashSet<>();
+    private int leader;
+    private long ledSince;
 
     public Jobs(RunContext run, Clients clients) {
         this.run = run;
@@ -108,6 +112,16 @@ public final class Jobs implements Workload {
         return new Puback(packet.packetId());
     }
 
+    /** Any change of the leader, also for balance, redelivers the jobs in flight. */
+    private long ledSince() {
+        int current = run.cluster.leaderOf(Shards.number(QUEUE, run.plan.shards()));
+        if (current != leader) {
+            leader = current;
+            ledSince = run.now();
+        }
+        return ledSince;
+    }
+
     /** A finished job returns only if its acknowledgement may have been lost. */
     private void checkOnce(Published job, Connection worker) {
         Connection former = finishedBy.put(job.number, worker);
@@ -115,6 +129,7 @@ public final class Jobs implements Workload {
                 || former.impaired
                 || job.transmissions > 1
                 || job.sentAt < run.fullGuaranteesFrom
+                || ledSince() >= job.sentAt
                 || run.plan.has(Fault.LEADER_TRANSFER)) {
             return;
         }
@@ -135,6 +150,7 @@ public final class Jobs implements Workload {
 
     @Override
     public void start() {
+        run.every(Timeline.SLOT_MILLIS, this::ledSince);
         run.every(7_000, this::replayDeadLetters);
         for (Client worker : workers) {
             run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
