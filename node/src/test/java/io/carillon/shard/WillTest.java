@@ -8,12 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
 import io.carillon.shard.will.StoredWills;
+import io.carillon.storage.Batch;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +83,26 @@ class WillTest {
         assertEquals(NOTHING, wills());
         watcher.endSession();
         node.assertEmptyStore();
+    }
+
+    /** A leader can fail when only the end of the connection is stored. */
+    @Test
+    void aClientThatReturnsAtOnceDoesNotCancelAnOverdueWill() {
+        TestClient.connect(node, "d", WITH_WILL).take();
+        var described = node.shards.admin("d", leader -> leader.describe(List.of("d"), _ -> false));
+        node.run();
+        SessionRow ended = described.join().getFirst().row().detached(node.clock.millis(), 0);
+        try (Batch batch = node.memory.newBatch()) {
+            batch.put(Spaces.SESSIONS, Keys.of(ended.session()), Rows.encode(ended));
+            node.memory.write(batch);
+        }
+        node = node.crashKeeping(node.memory.unsyncedBatches());
+        node.run();
+
+        TestClient.connect(node, "d", WITH_WILL);
+
+        watcher = TestClient.durable(node, "watcher");
+        assertEquals(BYE, wills());
     }
 
     @Test
