@@ -227,7 +227,7 @@ final class PublishIntake {
             queues.refuse(publication, arrival.targets, arrival);
         } else {
             write(arrival, arrival);
-            if (unstored && !arrival.rejected) {
+            if (unstored && !arrival.rejected && !arrival.sentBack) {
                 rejections.set(sequence, Rejections.unstored(via), false);
             }
         }
@@ -313,6 +313,10 @@ final class PublishIntake {
         boolean isNew;
         boolean overflowed;
         boolean rejected;
+
+        /** It goes to the next leader, so an earlier rejection must stay recorded. */
+        boolean sentBack;
+
         private boolean answered;
 
         Arrival(
@@ -346,6 +350,7 @@ final class PublishIntake {
         public void done(PublishOutcome outcome) {
             PublishSequence sequence = publication.sequence();
             rejected = isUnstored(outcome);
+            sentBack = outcome == NOT_LEADER;
             if (rejected && outcome.needsRetry()) {
                 raiseFence();
             }

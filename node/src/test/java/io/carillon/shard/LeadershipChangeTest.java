@@ -565,6 +565,41 @@ class LeadershipChangeTest {
         assertEquals(List.of(1L, 1L), elsewhere.numbers);
     }
 
+    @Test
+    void aRetryDuringATransferDoesNotEraseItsRejection() {
+        subscribe("anna", attach("anna"), FILTER);
+        others.answer();
+        run();
+        ReasonCode overQuota = giveDelayed();
+        assertTrue(overQuota.isError());
+        assertEquals(ReasonCode.SUCCESS, give("later", 1, 8, new PublishSequence(7, 2, false)));
+
+        shards.diskSpace().allowGrowth(false);
+        giveDelayed();
+        log.pause();
+        clock.advanceMillis(1_000);
+        run();
+        shards.diskSpace().allowGrowth(true);
+        log.resume();
+        clock.advanceMillis(1_000);
+        run();
+
+        assertEquals(overQuota, giveDelayed());
+    }
+
+    private @Nullable ReasonCode giveDelayed() {
+        TestNode.TestReceipt receipt = new TestNode.TestReceipt();
+        Publication publication =
+                TestNode.publication("$delayed/5/a", "x", QoS.EXACTLY_ONCE, false)
+                        .with(new PublishSequence(7, 1, true));
+        shards.give(
+                0,
+                new ShardMessage(publication, new ShardMessage.Purpose.Delaying(), null),
+                receipt);
+        run();
+        return receipt.outcome();
+    }
+
     private @Nullable ReasonCode giveMember(String group) {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
         Publication publication =
