@@ -3,6 +3,7 @@ package io.carillon.shard;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
@@ -159,11 +160,21 @@ final class PublishIntake {
                         && deferred.isBlocked();
         if (isBehindOverflow(publication)) {
             store(arrival, true);
+        } else if (blocked && failsOnFullDisk(publication)) {
+            store(arrival, !deferred.isEmpty());
         } else if (blocked && deferred.hasRoomFor(publication)) {
             deferred.add(publication, () -> store(arrival, false));
         } else {
             store(arrival, blocked);
         }
+    }
+
+    /** A cluster numbers QoS 1 messages too, but their publishers must not wait for disk space. */
+    private boolean failsOnFullDisk(Publication publication) {
+        return publication.qos() == QoS.AT_LEAST_ONCE
+                && publication.source() == Source.PUBLISHER
+                && !shard.diskSpace().mayGrow(shard.number())
+                && shard.settings().features().allows(Capability.RECORDED_REJECTIONS);
     }
 
     private boolean isBehindOverflow(Publication publication) {

@@ -32,7 +32,7 @@ final class FullDiskIT {
     private final String topic = Names.topic();
 
     @Test
-    void noShardWithACopyThereGrowsWhoeverLeadsIt() {
+    void shardsThatNeedItForTheirQuorumRejectMessages() {
         List<String> common =
                 List.of(
                         "cluster.size=2",

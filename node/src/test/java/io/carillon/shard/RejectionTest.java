@@ -13,6 +13,7 @@ import io.carillon.record.PublishSequence;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardFeatures;
@@ -89,9 +90,13 @@ class RejectionTest {
         String large = "x".repeat(2_000);
         node.shards
                 .diskSpace()
-                .stopGrowth(BitSet.valueOf(new long[] {1L << fullShard}), List.of("n"));
+                .setPeers(
+                        new DiskSpace.Peers(
+                                BitSet.valueOf(new long[] {1L << fullShard}),
+                                new BitSet(),
+                                List.of("n")));
         assertEquals("pubrec #1 IMPLEMENTATION_SPECIFIC_ERROR", send(1, "a", large, false));
-        node.shards.diskSpace().stopGrowth(new BitSet(), List.of());
+        node.shards.diskSpace().setPeers(DiskSpace.Peers.NONE);
         assertEquals("pubrec #2", send(2, "b", "y", false));
         for (int run = 0; run < 2; run++) {
             node = node.crash();

@@ -14,6 +14,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
+import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.reshard.Resharder;
 import io.carillon.shard.reshard.RestoreOptions;
@@ -289,7 +290,7 @@ class ReshardTest {
         DelayedPublishTest.publish(node, "ann", 1, "due");
         BitSet full = new BitSet();
         full.set((node.shards.number("ann") + 1) % oldShards);
-        node.shards.diskSpace().stopGrowth(full, List.of("n"));
+        node.shards.diskSpace().setPeers(new DiskSpace.Peers(full, new BitSet(), List.of("n")));
         node.advanceSeconds(3);
         assertEquals(1, node.metrics.outboxMessages.get());
         reshard();

@@ -38,10 +38,9 @@ import io.carillon.node.cluster.leaders.PacedTransfers;
 import io.carillon.node.cluster.leaders.ShardOpener;
 import io.carillon.node.cluster.lease.MissedMessages;
 import io.carillon.node.cluster.lease.PublishGate;
-import io.carillon.node.cluster.messaging.BudgetProtocol;
 import io.carillon.node.cluster.messaging.ConsumerLagProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.node.cluster.messaging.FullDiskProtocol;
+import io.carillon.node.cluster.messaging.DiskProtocol;
 import io.carillon.node.cluster.messaging.StreamProtocol;
 import io.carillon.peers.route.Routes;
 import java.util.List;
@@ -245,8 +244,7 @@ final class ClusterProtocols {
      * @param onExpelled told why, if this node can't be of the cluster any more
      */
     void start(Consumer<String> onExpelled) {
-        BudgetProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
-        FullDiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
+        DiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         ConsumerLagProtocol.start(loop, sender, dispatcher, traffic.shards().consumerLag());
         StreamProtocol.start(host, leaderships.leaderTable(), traffic.shards());
         dispatcher.open();

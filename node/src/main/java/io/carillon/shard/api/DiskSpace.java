@@ -4,20 +4,29 @@ import io.carillon.budget.DiskBudget;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import java.util.BitSet;
-import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether queues and retained messages may grow: not while a disk that holds their shard is
- * nearly full. Whatever makes them smaller goes on. Any thread.
+ * Decides whether a shard may store more: only while a quorum of its replicas has free space.
+ * Consumers can always drain it. Any thread.
  */
 public final class DiskSpace {
     private final DiskBudget budget = new DiskBudget();
     private volatile boolean hasRoom = true;
-    private volatile FullElsewhere fullElsewhere = new FullElsewhere(new BitSet(), "");
+    private volatile Peers peers = Peers.NONE;
+    private volatile Runnable listener = () -> {};
 
-    /** Shards that may not grow, and the nodes whose disks are the reason. */
-    private record FullElsewhere(BitSet shards, String nodes) {}
+    /**
+     * The disks of the other nodes. Never modified.
+     *
+     * @param blocked the shards that lack a quorum with free space, whatever this node has
+     * @param independent the shards that have such a quorum without this node
+     * @param full the names of the nodes that are short of space
+     */
+    public record Peers(BitSet blocked, BitSet independent, List<String> full) {
+        public static final Peers NONE = new Peers(new BitSet(), new BitSet(), List.of());
+    }
 
     public DiskBudget budget() {
         return budget;
@@ -25,7 +34,15 @@ public final class DiskSpace {
 
     /** Says whether this node's disk has room. */
     public void allowGrowth(boolean allowed) {
-        hasRoom = allowed;
+        if (hasRoom != allowed) {
+            hasRoom = allowed;
+            listener.run();
+        }
+    }
+
+    /** Sets the one listener for changes of {@link #hasRoom}. */
+    public void onChange(Runnable task) {
+        listener = task;
     }
 
     /** True if this node's disk has room. */
@@ -33,19 +50,12 @@ public final class DiskSpace {
         return hasRoom;
     }
 
-    /**
-     * Names the shards that have a replica on another node's full disk. All others may grow.
-     *
-     * @param shards never changed afterwards
-     * @param nodes the names of those nodes
-     */
-    public void stopGrowth(BitSet shards, Collection<String> nodes) {
-        fullElsewhere =
-                new FullElsewhere(shards, String.join(", ", nodes.stream().sorted().toList()));
+    public void setPeers(Peers current) {
+        peers = current;
     }
 
     public boolean mayGrow(int shard) {
-        return hasRoom && !fullElsewhere.shards().get(shard);
+        return hasRoom ? !peers.blocked().get(shard) : peers.independent().get(shard);
     }
 
     /** Why the shard may not grow; null if it may. */
@@ -54,16 +64,16 @@ public final class DiskSpace {
         return disk == null ? null : Reason.DISK_FULL.because(disk);
     }
 
-    /** The disk that keeps some shard from growing, for people; null if all may grow. */
+    /** Names this disk if it is full, or those that block a shard; otherwise null. */
     public @Nullable String fullDisk() {
-        FullElsewhere elsewhere = fullElsewhere;
+        Peers elsewhere = peers;
         if (!hasRoom) {
             return "the disk of this node has less free space than storage.diskFreeMin";
         }
-        return elsewhere.shards().isEmpty()
+        return elsewhere.blocked().isEmpty()
                 ? null
                 : "the disk of node "
-                        + elsewhere.nodes()
+                        + String.join(", ", elsewhere.full())
                         + " has less free space than storage.diskFreeMin";
     }
 }

@@ -38,6 +38,10 @@ public final class DeferredPublications {
         return shard.journal().isOpen() && (!waiting.isEmpty() || !room.getAsBoolean());
     }
 
+    public boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     public boolean hasRoomFor(Publication publication) {
         return waitingBytes + bytes(publication)
                 <= Math.min(BYTES_MAX, shard.settings().memoryBytesMax());

@@ -187,6 +187,16 @@ final class Fixture {
         }
     }
 
+    /** Frees or fills the disks of all nodes. */
+    void allowGrowth(boolean allowed) {
+        running().forEach(node -> node.shards().diskSpace().allowGrowth(allowed));
+        if (!allowed) {
+            await(
+                    "the nodes know of each other's disks",
+                    () -> running().noneMatch(node -> node.shards().diskSpace().mayGrow(shard)));
+        }
+    }
+
     Stream<Core> running() {
         return IntStream.range(0, nodes.size()).mapToObj(nodes::node).filter(Objects::nonNull);
     }

@@ -82,10 +82,10 @@ class ResendOrderTest {
 
         IntStream.range(0, 3).forEach(source::emit);
         fixture.run(200);
-        allowGrowth(cell.condition() != Condition.DISK_FULL);
+        fixture.allowGrowth(cell.condition() != Condition.DISK_FULL);
         IntStream.range(3, 5).forEach(source::emit);
         fixture.run(200);
-        allowGrowth(true);
+        fixture.allowGrowth(true);
         cause(event);
         destination.drain();
         awaitMessages(destination, 3);
@@ -138,10 +138,6 @@ class ResendOrderTest {
             case LEADER_CRASH -> fixture.crash(leader);
         }
         fixture.awaitReady();
-    }
-
-    private void allowGrowth(boolean allowed) {
-        fixture.running().forEach(node -> node.shards().diskSpace().allowGrowth(allowed));
     }
 
     private void awaitMessages(Destination destination, int count) {

@@ -60,7 +60,7 @@ final class Scenario {
     private void beginCondition() {
         switch (condition) {
             case HEALTHY -> destination.drain();
-            case DISK_FULL -> allowGrowth(false);
+            case DISK_FULL -> fixture.allowGrowth(false);
             case PUBLISHER_DENIED -> fixture.deny(Fixture.PUBLISHER);
             case READER_DENIED -> {
                 destination.goOffline();
@@ -71,15 +71,11 @@ final class Scenario {
     }
 
     private void endCondition() {
-        allowGrowth(true);
+        fixture.allowGrowth(true);
         if (condition == Condition.READER_DENIED) {
             fixture.setRules(Fixture.RECEIVER, List.of());
         }
         destination.drain();
-    }
-
-    private void allowGrowth(boolean allowed) {
-        fixture.running().forEach(node -> node.shards().diskSpace().allowGrowth(allowed));
     }
 
     private void publish() {

@@ -138,6 +138,34 @@ class SimClusterTest {
     }
 
     @Test
+    void onlyAQuorumOfFullDisksRejectsMessages() {
+        List<SimNode> nodes = cluster.nodes();
+        for (int i = 0; i < 3; i++) {
+            cluster.add(Map.of("cluster.enabled", "true", "cluster.shards", "4")).start();
+        }
+        await(() -> nodes.stream().allMatch(SimNode::isReady));
+        Probe client = new Probe(nodes.getLast(), "c", null);
+        for (int full = 1; full <= 2; full++) {
+            SimDisk disk = nodes.get(full - 1).disk();
+            disk.foreignBytes(disk.capacity() - (100 << 20));
+            world.pass(1_100);
+            for (int i = 0; i < 16; i++) {
+                ReasonCode reason = client.retain(full + "/" + i);
+                assertTrue(
+                        full == 1 ? !reason.isError() : reason == ReasonCode.QUOTA_EXCEEDED,
+                        reason::name);
+            }
+        }
+        Probe consumer = new Probe(nodes.getFirst(), "consumer", null);
+        consumer.request(Subscribe.of(1, "1/+", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+        await(() -> consumer.packets.size() == 16);
+
+        nodes.getFirst().disk().foreignBytes(0);
+        world.pass(1_100);
+        assertFalse(client.retain("3").isError());
+    }
+
+    @Test
     void aReaderThatPausesFillsItsSocket() {
         SimNode node = standalone();
         Probe client = new Probe(node, "c", null);
