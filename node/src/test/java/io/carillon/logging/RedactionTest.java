@@ -56,6 +56,12 @@ final class RedactionTest {
     }
 
     @Test
+    void theQueryOfALongUrlIsMasked() {
+        String url = "https://example.org/" + "a".repeat(1_000);
+        assertEquals(url + "?****", Redaction.of(url + "?code=17"));
+    }
+
+    @Test
     void aKeyIsMaskedOverItsLines() {
         assertEquals(
                 "-----BEGIN EC PRIVATE KEY-----****-----END EC PRIVATE KEY-----",

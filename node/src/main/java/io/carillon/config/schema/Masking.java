@@ -31,7 +31,9 @@ public final class Masking {
     private static final Pattern ONLY_A_FIELD = Pattern.compile("(\\$\\{[^}]*+})?");
     private static final Pattern AUTH_SCHEME = Pattern.compile("(?i)(bearer|basic) .+");
     private static final Pattern USER_INFO = Pattern.compile("(://)[^/\\s:@]*+:[^/\\s]+(?=@)");
-    private static final Pattern QUERY = Pattern.compile("(://[^\\s?\"]{0,512}+\\?)[^\\s\"]++");
+
+    /** Also matches a URL without a query, so that no character is scanned twice. */
+    private static final Pattern QUERY = Pattern.compile("(://[^\\s?\"]*+)(\\?[^\\s\"]++)?");
 
     private Masking() {}
 
@@ -49,7 +51,11 @@ public final class Masking {
 
     /** Any text, without the passwords and queries of the URLs in it. */
     public static String urlsIn(String text) {
-        return text.contains("://") ? maskAfterGroup(QUERY, maskAfterGroup(USER_INFO, text)) : text;
+        if (!text.contains("://")) {
+            return text;
+        }
+        return QUERY.matcher(maskAfterGroup(USER_INFO, text))
+                .replaceAll(url -> url.start(2) < 0 ? "$1" : "$1?" + MASK);
     }
 
     /** A JSON or form body, without the values that are named like credentials. */
