@@ -52,6 +52,34 @@ class ElectionsTest {
     }
 
     @Test
+    void aBrokenLinkEndsTheWaitForACandidateDespiteBackoff() {
+        for (int kills = 0; kills < 3; kills++) {
+            TestGroup.Node leader = settledLeader();
+            group.silent.add(leader.number);
+            group.nodes.forEach(node -> node.log.unreachable(leader.id));
+            group.pass(700);
+            group.silent.clear();
+        }
+        TestGroup.Node leader = settledLeader();
+        TestGroup.Node candidate = group.other(leader);
+        int term = leader.log.replicas().getFirst().term();
+        long before = leaderships();
+        group.latencyMillis = 20;
+        leader.log.transfer(TestGroup.SHARD, candidate.id);
+        while (leader.log.replicas().getFirst().term() == term) {
+            group.pass(1);
+        }
+        candidate.up = false;
+        group.pass(100);
+        assertEquals(before, leaderships());
+
+        group.nodes.forEach(node -> node.log.unreachable(candidate.id));
+        group.pass(1_500);
+
+        assertEquals(before + 1, leaderships());
+    }
+
+    @Test
     void theDesignatedSuccessorWinsAfterATimeoutToo() {
         for (int kills = 0; kills < 6; kills++) {
             TestGroup.Node leader = settledLeader();

@@ -509,6 +509,11 @@ public final class GroupNode {
         return (GroupMember) state().leader();
     }
 
+    /** The leader, or else the candidate that has this replica's vote. Backoff protects both. */
+    public @Nullable GroupMember leaderOrCandidate() {
+        return leader() != null ? leader() : (GroupMember) state().votedEndpoint();
+    }
+
     public long commitIndex() {
         return state().commitIndex();
     }

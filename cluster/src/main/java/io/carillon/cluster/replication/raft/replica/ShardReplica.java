@@ -178,8 +178,10 @@ public final class ShardReplica<R> {
 
     /** The link to a node has broken. If it is the leader, the election starts early. */
     public void unreachable(NodeId node) {
-        Voter leader = leader();
-        if (leader != null && leader.node().equals(node) && !parts.node().leads()) {
+        GroupMember awaited = parts.node().leaderOrCandidate();
+        if (awaited != null
+                && generation.voters().get(awaited.number()).node().equals(node)
+                && !awaited.equals(parts.node().self())) {
             parts.node().suspectLeader();
         }
     }
