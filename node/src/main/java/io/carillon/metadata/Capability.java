@@ -31,6 +31,8 @@ public enum Capability {
     REVOCATION(FeatureLevel.V3),
     /** Copies of a message for several shards count once towards a publisher's backpressure. */
     SHARED_COPY_ACCOUNTING(FeatureLevel.V3),
+    /** No node relies on a lease for the whole failure timeout. */
+    SHORT_LEASE(FeatureLevel.V3),
     STORED_BRIDGE_PREFIX(FeatureLevel.V3),
     STORED_EXPIRY_MARKS(FeatureLevel.V3),
     STORED_JOB_FAILURES(FeatureLevel.V3),

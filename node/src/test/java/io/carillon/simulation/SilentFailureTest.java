@@ -1,14 +1,17 @@
 package io.carillon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -74,6 +77,30 @@ class SilentFailureTest {
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
         new GuaranteeChecks(simulation.world(), simulation.history(), clients).connections();
         assertEquals(List.of(), simulation.world().violations);
+    }
+
+    @Test
+    void aNewLeaderDoesNotWaitForANodeThatIsStillStarting() {
+        begin(1);
+        faulty.kill();
+        simulation.pass(6_000);
+        faulty.start();
+        simulation
+                .world()
+                .passUntil(
+                        5_000,
+                        () ->
+                                healthy.stream()
+                                        .allMatch(node -> node.members().present().size() == 3));
+        assertFalse(faulty.isReady());
+        faulty.pause(3_000);
+        List<SimNode> leaderFirst = healthy.getFirst().leads(0) ? healthy : healthy.reversed();
+
+        var _ = leaderFirst.getFirst().raft().transfer(new ShardId(0), leaderFirst.getLast().id());
+        simulation.await("the shard moves", 500, () -> leaderFirst.getLast().leads(0));
+        clients.forEach(client -> client.connect(healthy.getLast(), false));
+
+        simulation.await("all are served", 500, () -> clients.stream().allMatch(SimClient::isIn));
     }
 
     @ParameterizedTest

@@ -357,7 +357,9 @@ public final class ClusterCore {
         if (met != null) {
             others.addAll(met.departed());
         }
-        traffic().sessions().awaitReattach(shard, others, then);
+        traffic()
+                .sessions()
+                .awaitReattach(shard, others, node -> met != null && met.isFenced(node), then);
     }
 
     private PublishGate publishGate() {

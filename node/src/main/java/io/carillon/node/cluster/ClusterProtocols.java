@@ -346,6 +346,12 @@ final class ClusterProtocols {
         return departed.open();
     }
 
+    /** True for a member that cannot be serving clients, such as one that is still starting. */
+    boolean isFenced(NodeId node) {
+        Lease lease = leasing.lease();
+        return !departed().contains(node) && lease.isExcluded(node) && lease.owedMillis(node) == 0;
+    }
+
     /** See {@link ClusterCore#rewritePages}. */
     void rewritePages() {
         Interest interest = routing.interest();

@@ -12,6 +12,7 @@ import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,9 +106,10 @@ public final class ClusterSessions implements SessionOwner {
      *
      * @param others the other nodes that are members
      */
-    public void awaitReattach(int shard, Collection<NodeId> others, Runnable then) {
+    public void awaitReattach(
+            int shard, Collection<NodeId> others, Predicate<NodeId> fenced, Runnable then) {
         loop.assertInside();
-        reattachRounds.call(shard, others, then);
+        reattachRounds.call(shard, others, fenced, then);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Lets a new leader of a shard know that it has heard of all connections: it asks every node, and a
@@ -35,7 +36,7 @@ final class ReattachRounds {
     /** What this node has not answered. */
     private final Map<Integer, Due> due = new HashMap<>();
 
-    private record Asked(long call, Set<NodeId> missing, Runnable then) {}
+    private record Asked(long call, Set<NodeId> missing, Predicate<NodeId> fenced, Runnable then) {}
 
     private record Due(NodeId leader, long call) {}
 
@@ -46,12 +47,18 @@ final class ReattachRounds {
         this.localClients = localClients;
     }
 
-    /** Asks this node and the others; the task is run once all have answered or left. */
-    void call(int shard, Collection<NodeId> others, Runnable then) {
+    /**
+     * Asks this node and the others; the task runs once each has responded, left or is fenced.
+     *
+     * @param fenced true for a node without a lease, which audits its connections before it serves
+     *     them again
+     */
+    void call(int shard, Collection<NodeId> others, Predicate<NodeId> fenced, Runnable then) {
         ReattachCall call = new ReattachCall(localClients.newNumber(), shard);
         Set<NodeId> missing = new HashSet<>(others);
+        missing.removeIf(fenced);
         missing.add(peers.self());
-        asked.put(shard, new Asked(call.call(), missing, then));
+        asked.put(shard, new Asked(call.call(), missing, fenced, then));
         others.forEach(each -> peers.tell(each, call));
         received(peers.self(), call);
         loop.schedule(REPEAT_MILLIS, () -> repeat(call));
@@ -67,6 +74,8 @@ final class ReattachRounds {
         for (NodeId node : List.copyOf(open.missing())) {
             if (node.equals(peers.self())) {
                 received(node, call);
+            } else if (open.fenced().test(node)) {
+                arrived(call.shard(), open, node);
             } else {
                 peers.tell(node, call);
             }

@@ -1,5 +1,8 @@
 package io.carillon.shard.lifecycle;
 
+import io.carillon.cluster.FailureTimeout;
+import io.carillon.cluster.lease.LeaseTerms;
+import io.carillon.metadata.Capability;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,12 +20,8 @@ import org.jspecify.annotations.Nullable;
  * connections that are replaced within that time. On the shard's loop.
  */
 final class TakeoverBarrier {
-    /**
-     * As long as a node that is out of reach may go on by its lease: this one finds that out and
-     * does not agree to it any more after 3.5 s, and what it has agreed to stands for 5 s, by
-     * default and for a node of an older release.
-     */
-    private static final long MILLIS_MAX = 9_000;
+    /** A link that fails in one direction renews its node's lease until it closes, after 3.5 s. */
+    private static final long DETECTION_MILLIS = 4_000;
 
     private static final long ANNOUNCE_MILLIS_MAX = 1_000;
 
@@ -53,7 +52,13 @@ final class TakeoverBarrier {
 
     /** How long an unreachable node may keep serving its connections. */
     static long millisMax(ShardContext shard) {
-        return shard.routeAnnouncer().failureTimeout().scale(MILLIS_MAX);
+        FailureTimeout timeout = shard.routeAnnouncer().failureTimeout();
+        LeaseTerms full = LeaseTerms.of(timeout);
+        LeaseTerms terms =
+                shard.settings().features().allows(Capability.SHORT_LEASE)
+                        ? full.shortened()
+                        : full;
+        return timeout.scale(DETECTION_MILLIS) + terms.millis();
     }
 
     /** A connection that was let in is told to close. */

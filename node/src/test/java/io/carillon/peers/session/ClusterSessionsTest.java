@@ -360,7 +360,7 @@ class ClusterSessionsTest {
         TestConnection old = connect(second, "c", Options.TRANSIENT);
         second.refuses = true;
         TestConnection next = askAtTheNextLeader("c", Options.TRANSIENT);
-        cluster.advanceMillis(8_900);
+        cluster.advanceMillis(7_400);
         assertFalse(next.isIn());
         cluster.advanceMillis(200);
         assertTrue(next.isIn());

@@ -182,7 +182,7 @@ final class TestNode {
 
         @Override
         public void awaitReattach(int shard, Runnable task) {
-            cluster.execute(() -> sessions.awaitReattach(shard, others(), task));
+            cluster.execute(() -> sessions.awaitReattach(shard, others(), _ -> false, task));
         }
 
         private List<NodeId> others() {
