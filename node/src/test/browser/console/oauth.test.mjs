@@ -149,6 +149,6 @@ test('known keys and local tokens work while the provider is down', async () => 
   const [jwt, opaque] = [await credentials('device'), await credentials('opaque')];
   provider.close();
   await plant.connect('known-key', { properties: jwt });
-  await assert.rejects(plant.connect('uncached', { properties: opaque, retries: 0 }), { code: 0x88 });
+  await assert.rejects(plant.connect('uncached', { properties: opaque }), { code: 0x88 });
   await sees(await plant.open('', { url }), 'admin-token');
 });

@@ -6,7 +6,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import mqtt from 'mqtt';
 import { launch } from '../chromium.mjs';
@@ -18,19 +17,6 @@ const SHORT_LIFE = [
   '-XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=128m -XX:+DisableExplicitGC',
 ].join(' ');
 const ROLES = ['read', 'operate', 'admin'];
-
-/** CONNACK codes worth another attempt: server unavailable (MQTT 3 and 5) and server busy. */
-const TEMPORARY = [3, 0x88, 0x89];
-
-async function connectWithRetries(url, options, retries) {
-  try {
-    return await mqtt.connectAsync(url, { connectTimeout: 60_000, ...options });
-  } catch (error) {
-    if (retries === 0 || !TEMPORARY.includes(error.code)) throw error;
-    await pause(1000);
-    return connectWithRetries(url, options, retries - 1);
-  }
-}
 
 export const tokenOf = (role) => `token-of-${role}`;
 
@@ -126,11 +112,11 @@ export class Plant {
   }
 
   /** A client of MQTT 5.0, unless the options say otherwise. */
-  async connect(clientId, { node = 0, durable = false, webSocket = false, retries = 30, ...options } = {}) {
+  async connect(clientId, { node = 0, durable = false, webSocket = false, ...options } = {}) {
     const url = webSocket ? `ws://${this.host}:${8083 + node}/mqtt` : `mqtt://${this.host}:${this.nodes[node].port}`;
     const session = durable ? { clean: false, properties: { sessionExpiryInterval: 86_400 } } : {};
     const all = { clientId, protocolVersion: 5, reconnectPeriod: 0, ...session, ...options };
-    const client = await connectWithRetries(url, all, retries);
+    const client = await mqtt.connectAsync(url, { connectTimeout: 60_000, ...all });
     client.on('error', () => {}); // some are sent away, or lose their node
     this.#clients.push(client);
     return client;

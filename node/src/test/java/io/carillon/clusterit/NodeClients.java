@@ -3,6 +3,7 @@ package io.carillon.clusterit;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientKind;
 import io.carillon.e2e.client.ClientOptions;
@@ -17,14 +18,17 @@ import io.carillon.testing.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 
 /**
- * The clients of one test, each at a node; all end with it. Like real clients, they retry a CONNECT
- * that is rejected as temporary, which happens after a stall or during an election.
+ * The clients of one test, each at a node; all end with it. A CONNECT is repeated only while its
+ * node says that it is not part of a quorum. Elections and barriers must not fail one.
  */
 final class NodeClients implements AutoCloseable {
-    private static final int SERVER_UNAVAILABLE = 0x88;
-    private static final int SERVER_BUSY = 0x89;
+    /** The reasons of a node that has lost its quorum, or is rejoining it. */
+    private static final Pattern OUTSIDE_QUORUM =
+            Pattern.compile(
+                    "no quorum|lease|not joined|not bootstrapped|no leader of shard \\d+ is known|subscription routes|checking which|catching up");
 
     private final Clients clients = new Clients();
 
@@ -76,18 +80,18 @@ final class NodeClients implements AutoCloseable {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(NodeClients::isTemporary)
+                .ignoreExceptionsMatching(NodeClients::isOutsideQuorum)
                 .until(connect, _ -> true);
     }
 
-    private static boolean isTemporary(Throwable failure) {
-        int code =
-                switch (failure) {
-                    case RefusedException e -> e.code();
-                    case ConnectRefused e -> e.reason().value();
-                    default -> -1;
-                };
-        return code == SERVER_UNAVAILABLE || code == SERVER_BUSY;
+    static boolean isOutsideQuorum(Throwable failure) {
+        return switch (failure) {
+            case RefusedException e -> isOutsideQuorum(e.getCause());
+            case Mqtt5ConnAckException e ->
+                    OUTSIDE_QUORUM.matcher(e.getMqttMessage().toString()).find();
+            case ConnectRefused e -> OUTSIDE_QUORUM.matcher(e.getMessage()).find();
+            default -> false;
+        };
     }
 
     /** A client that is not connected yet and never retries, for tests of availability. */

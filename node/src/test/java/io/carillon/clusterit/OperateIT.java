@@ -211,7 +211,7 @@ final class OperateIT {
     private static Mqtt5BlockingClient logInWhenAvailable(int node, String password) {
         return await("the node accepts the login")
                 .atMost(ClusterNode.DEADLINE)
-                .ignoreExceptionsMatching(OperateIT::isUnavailable)
+                .ignoreExceptionsMatching(NodeClients::isOutsideQuorum)
                 .until(
                         () -> {
                             Mqtt5BlockingClient client = client(node);
@@ -219,14 +219,6 @@ final class OperateIT {
                             return client;
                         },
                         _ -> true);
-    }
-
-    private static boolean isUnavailable(Throwable failure) {
-        return failure instanceof Mqtt5ConnAckException e
-                && switch (e.getMqttMessage().getReasonCode()) {
-                    case SERVER_UNAVAILABLE, SERVER_BUSY -> true;
-                    default -> false;
-                };
     }
 
     private static Mqtt5BlockingClient client(int node) {
