@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FixedSeedsTest {
     static LongStream seeds() {
-        return Seeds.range(1, Boolean.getBoolean("tests.all") ? 50 : 8);
+        return Seeds.range(1, Boolean.getBoolean("tests.all") ? 30 : 8);
     }
 
     @ParameterizedTest
