@@ -6,7 +6,7 @@ import io.carillon.config.node.LogConfig;
 import io.carillon.logging.Logging;
 import io.carillon.node.deployment.StartException;
 import io.carillon.node.training.FleetProcess;
-import io.carillon.pem.GeneratedCertificates;
+import io.carillon.node.training.TrainingCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,7 +68,7 @@ final class AotTraining implements AutoCloseable {
     static String train(boolean clustered, Duration traffic)
             throws IOException, ConfigException, StartException, InterruptedException {
         try (AotTraining training = new AotTraining(Files.createTempDirectory("carillon-aot"))) {
-            training.writeCertificates();
+            TrainingCertificates.write(training.directory);
             if (clustered) {
                 training.startCluster();
             } else {
@@ -76,13 +76,6 @@ final class AotTraining implements AutoCloseable {
             }
             return training.serve(traffic);
         }
-    }
-
-    private void writeCertificates() throws IOException {
-        GeneratedCertificates generated = GeneratedCertificates.forHosts(List.of("127.0.0.1"));
-        Files.writeString(directory.resolve("ca.pem"), generated.ca());
-        Files.writeString(directory.resolve("node.pem"), generated.certificate());
-        Files.writeString(directory.resolve("node.key"), generated.key());
     }
 
     private void startCluster() throws IOException, ConfigException, StartException {

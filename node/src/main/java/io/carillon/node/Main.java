@@ -124,6 +124,7 @@ public final class Main {
                 "carillon {} is starting as node {}",
                 Version.WITH_COMMIT,
                 config.get(NodeKeys.NAME));
+        AotCache.problem().ifPresent(problem -> LOG.warn("{}", problem));
         SecretFiles.open(config)
                 .forEach(
                         file ->

@@ -4,6 +4,7 @@ import io.carillon.auth.password.HashPool;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.IoTransport;
 import io.carillon.loop.Background;
 import io.carillon.loop.OwnedLoop;
@@ -120,7 +121,9 @@ record SystemEnvironment(CarillonConfig config, Supplier<Store> stores) implemen
 
     @Override
     public Store openStore() {
-        return stores.get();
+        return config.get(ClusterKeys.ENABLED)
+                ? SystemCluster.openInParallel(stores)
+                : stores.get();
     }
 
     @Override

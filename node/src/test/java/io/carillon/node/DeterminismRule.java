@@ -65,6 +65,7 @@ final class DeterminismRule {
                     "node.Main",
                     "node.Broker",
                     "node.AdminSetup",
+                    "node.AotCache",
                     "node.AotTraining",
                     "node.BackupRestore",
                     "node.IdentityProviders",

@@ -188,6 +188,17 @@ final class DistributionIT {
         assertFalse(outcome.output.contains(" io/carillon/"), "the cache has training data");
     }
 
+    /** Verifying them would take a second of every start. */
+    @Test
+    void theCacheLoadsNoSignedJar() throws Exception {
+        String options = "-Xmx256m -XX:AOTMode=on -Xlog:class+init";
+        Outcome outcome = launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", options), "--version");
+
+        assertEquals(0, outcome.status);
+        assertTrue(outcome.output.contains("'io/carillon/node/Main'"));
+        assertFalse(outcome.output.contains("'java/security/CodeSigner'"));
+    }
+
     @Test
     void optionsThatDoNotFitTheCacheAreNoError() throws Exception {
         Outcome outcome =

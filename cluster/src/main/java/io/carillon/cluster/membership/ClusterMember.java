@@ -199,9 +199,7 @@ public final class ClusterMember {
     private static HazelcastInstance launch(
             MemberSettings settings, Members members, JoinInterceptor interceptor, MemberTls tls)
             throws JoinFailed {
-        // Some of its loggers belong to no instance and know only this.
-        System.setProperty("hazelcast.logging.type", "slf4j");
-        HazelcastClock.use();
+        HazelcastLauncher.configureProcess();
         try {
             Config config =
                     MemberConfig.of(

@@ -30,6 +30,13 @@ final class HazelcastLauncher extends DefaultNodeContext {
         this.tls = tls;
     }
 
+    /** Must precede any other use of Hazelcast. */
+    static void configureProcess() {
+        // Some of its loggers belong to no instance and know only this.
+        System.setProperty("hazelcast.logging.type", "slf4j");
+        HazelcastClock.use();
+    }
+
     /** Blocks for some seconds. */
     static HazelcastInstance member(Config config, MemberTls tls) {
         return HazelcastInstanceFactory.newHazelcastInstance(

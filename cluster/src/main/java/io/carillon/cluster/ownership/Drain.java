@@ -103,7 +103,11 @@ public final class Drain {
         }
         boolean hopeless = led.stream().allMatch(this::hasNoSuccessor);
         boolean late = clock.millis() - startMillis >= settings.millisMax();
-        if (late || (running.isEmpty() && hopeless)) {
+        if (late
+                || (hopeless
+                        && running.values().stream()
+                                .map(Transfer::to)
+                                .noneMatch(fit.get()::contains))) {
             done.complete(report(led));
         }
     }

@@ -41,6 +41,18 @@ class DrainTest {
     }
 
     @Test
+    void doesNotWaitForATransferToANodeThatStopsToo() {
+        lead(2);
+        CompletableFuture<DrainReport> done = start();
+        assertEquals(1, asked.size());
+
+        fit.clear();
+        loop.advanceMillis(100);
+
+        assertTrue(done.isDone());
+    }
+
+    @Test
     void usesASlowNodeOnlyIfThereIsNoOther() {
         lead(3);
         slow.add(Cases.node(1));

@@ -6,11 +6,13 @@ import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.grpc.GrpcLinks;
+import io.carillon.cluster.link.grpc.GrpcWarmUp;
 import io.carillon.cluster.link.grpc.LinkException;
 import io.carillon.cluster.link.grpc.LinkTls;
 import io.carillon.cluster.membership.ClusterMember;
 import io.carillon.cluster.membership.ClusterTime;
 import io.carillon.cluster.membership.Follower;
+import io.carillon.cluster.membership.HazelcastWarmUp;
 import io.carillon.cluster.membership.JoinFailed;
 import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.membership.Members;
@@ -35,13 +37,30 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A cluster in production: links over gRPC, membership by Hazelcast, and requests in files. */
 public record SystemCluster(Path dataDir) implements ClusterEnvironment {
+
+    /**
+     * Opens the store while other threads initialize Hazelcast and gRPC. Joining needs the identity
+     * in the store. All three end first, because two threads that initialize one library can
+     * deadlock.
+     */
+    public static Store openInParallel(Supplier<Store> store) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            threads.execute(HazelcastWarmUp::run);
+            threads.execute(GrpcWarmUp::run);
+            return store.get();
+        }
+    }
+
     @Override
     public <R> RaftLog<R> startRaftLog(
             NodeId self, Store store, LateBindings ends, RaftSettings settings, long seed) {

@@ -29,26 +29,15 @@ public record FleetProcess(
     public String run(Path directory) throws IOException, InterruptedException {
         Path log = directory.resolve("fleet.log");
         Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx128m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-Duser.home=" + directory,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "io.carillon.node.training.FleetProcess",
-                                ca.toAbsolutePath().toString(),
-                                Integer.toString(adminPort),
-                                join(tcpPorts),
-                                join(tlsPorts),
-                                traffic.toString())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+                ChildJvm.start(
+                        directory,
+                        log,
+                        "io.carillon.node.training.FleetProcess",
+                        ca.toAbsolutePath().toString(),
+                        Integer.toString(adminPort),
+                        join(tcpPorts),
+                        join(tlsPorts),
+                        traffic.toString());
         try {
             boolean complete = process.waitFor(traffic.plus(GRACE)) && process.exitValue() == 0;
             return TextFile.read(log)

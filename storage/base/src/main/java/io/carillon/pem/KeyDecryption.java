@@ -21,14 +21,9 @@ import org.jspecify.annotations.Nullable;
  * and within PKCS #1 or SEC 1, with a header that names the cipher (RFC 1421, 4.6.1.3).
  */
 final class KeyDecryption {
-    private static final String WHOLE = "ENCRYPTED PRIVATE KEY";
+    static final String WHOLE = "ENCRYPTED PRIVATE KEY";
 
     private KeyDecryption() {}
-
-    static boolean isNeeded(PemFile.Block block) {
-        return block.label().equals(WHOLE)
-                || block.headers().getOrDefault("Proc-Type", "").endsWith("ENCRYPTED");
-    }
 
     /** What is too much about the work that it asks for; null if nothing is. */
     static @Nullable String excess(PemFile.Block block) {

@@ -1,6 +1,5 @@
 package io.carillon.pem;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -8,14 +7,6 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1Sequence;
-import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
  * Reads a private key in any of the usual PEM forms: PKCS #8 ({@code PRIVATE KEY}), PKCS #1 ({@code
@@ -35,7 +26,7 @@ public final class PrivateKeys {
     public static PrivateKey read(PemFile file, KeyPassword password) throws PemException {
         for (PemFile.Block block : file.blocks()) {
             if (block.label().endsWith(LABEL)) {
-                return KeyDecryption.isNeeded(block)
+                return isEncrypted(block)
                         ? encrypted(file.path(), block, password)
                         : plain(file.path(), block);
             }
@@ -45,6 +36,11 @@ public final class PrivateKeys {
                         + " contains no private key but "
                         + file.blocks().getFirst().label()
                         + "; are the certificate and key files swapped?");
+    }
+
+    private static boolean isEncrypted(PemFile.Block block) {
+        return block.label().equals(KeyDecryption.WHOLE)
+                || block.headers().getOrDefault("Proc-Type", "").endsWith("ENCRYPTED");
     }
 
     private static PrivateKey plain(Path path, PemFile.Block block) throws PemException {
@@ -83,7 +79,9 @@ public final class PrivateKeys {
     }
 
     private static PrivateKey parse(PemFile.Block block) throws GeneralSecurityException {
-        PKCS8EncodedKeySpec key = new PKCS8EncodedKeySpec(pkcs8(block));
+        PKCS8EncodedKeySpec key =
+                new PKCS8EncodedKeySpec(
+                        block.label().equals(LABEL) ? block.der() : LegacyKeys.pkcs8(block));
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(key);
@@ -92,44 +90,5 @@ public final class PrivateKeys {
             }
         }
         throw new InvalidKeyException("no RSA, EC or Ed25519 key, or a corrupt one");
-    }
-
-    /** The key in the one form that Java reads. */
-    private static byte[] pkcs8(PemFile.Block block) throws InvalidKeyException {
-        try {
-            return switch (block.label()) {
-                case LABEL -> block.der();
-                case "RSA PRIVATE KEY" ->
-                        wrap(
-                                new AlgorithmIdentifier(
-                                        PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
-                                ASN1Sequence.getInstance(block.der()));
-                case "EC PRIVATE KEY" -> {
-                    ECPrivateKey key = ECPrivateKey.getInstance(block.der());
-                    yield wrap(
-                            new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve(key)),
-                            key);
-                }
-                default ->
-                        throw new InvalidKeyException(
-                                "a key type that TLS does not support: " + block.label());
-            };
-        } catch (IOException | RuntimeException e) { // the library's own for damaged input
-            throw new InvalidKeyException("a corrupt key: " + e.getMessage(), e);
-        }
-    }
-
-    private static ASN1Encodable curve(ECPrivateKey key) throws InvalidKeyException {
-        ASN1Encodable curve = key.getParametersObject();
-        if (curve == null) {
-            throw new InvalidKeyException(
-                    "an EC key that does not name its curve; convert it with"
-                            + " `openssl pkcs8 -topk8 -nocrypt -in FILE -out NEW`");
-        }
-        return curve;
-    }
-
-    private static byte[] wrap(AlgorithmIdentifier kind, ASN1Encodable key) throws IOException {
-        return new PrivateKeyInfo(kind, key).getEncoded();
     }
 }
