@@ -290,8 +290,7 @@ final class Leadership {
             request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
         } else if (WorkQueueSpec.isWorker(request.clientId())) {
             workQueues.attach(request);
-        } else if (reattachBarrier.isOver()
-                || attachments.isKnown(request) && !reattachBarrier.holds(request.clientId())) {
+        } else if (reattachBarrier.isOver()) {
             admit(request);
         } else {
             reattachBarrier.hold(request);

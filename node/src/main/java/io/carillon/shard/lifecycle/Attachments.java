@@ -3,7 +3,6 @@ package io.carillon.shard.lifecycle;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.DisconnectReason;
-import io.carillon.record.EvictedRow;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
@@ -158,20 +157,6 @@ public final class Attachments {
                 && row != null
                 && row.opened()
                 && (asksAgain || !client.answered && row.attachment() > firstAttachment);
-    }
-
-    /**
-     * True if the row of a durable session tells which connection may be there still. Not of one
-     * that asks again: whom it replaced, and whether that one has ended, its former leader knew.
-     */
-    public boolean isKnown(AttachRequest request) {
-        Client client = shard.clients().get(request.clientId());
-        if (client == null) {
-            EvictedRow evicted = sessions.evicted().store().get(request.clientId());
-            return evicted != null && !evicted.session().isOf(request.caller());
-        }
-        SessionRow row = client.row();
-        return client.session != null && (row == null || !row.isOf(request.caller()));
     }
 
     /** On a node alone a will can be due without a word in the store: there is but one opinion. */

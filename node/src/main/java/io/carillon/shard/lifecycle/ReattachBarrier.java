@@ -4,10 +4,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,7 @@ public final class ReattachBarrier {
     private final Consumer<AttachRequest> admission;
     private final Consumer<Boolean> answered;
     private final List<AttachRequest> waiting = new ArrayList<>();
-    private final Set<String> clientsWaiting = new HashSet<>();
+
     private final List<Runnable> afterwards = new ArrayList<>();
 
     /** Cleared at the end: a call that is never answered must not keep the sessions in memory. */
@@ -105,12 +103,6 @@ public final class ReattachBarrier {
 
     public void hold(AttachRequest request) {
         waiting.add(request);
-        clientsWaiting.add(request.clientId());
-    }
-
-    /** True if an earlier connection of the client waits: a later one is not to be in before it. */
-    public boolean holds(String clientId) {
-        return clientsWaiting.contains(clientId);
     }
 
     /** Nobody is let in here any more: those who wait are told so. */
@@ -124,7 +116,7 @@ public final class ReattachBarrier {
     private List<AttachRequest> taken() {
         List<AttachRequest> taken = List.copyOf(waiting);
         waiting.clear();
-        clientsWaiting.clear();
+
         return taken;
     }
 }

@@ -370,6 +370,27 @@ class ClusterSessionsTest {
         assertTrue(next.isIn());
     }
 
+    /** The row names the second connection, which was still waiting for the first to end. */
+    @Test
+    void aTakeoverThatALeaderChangeInterruptsStillEndsTheOldestConnection() {
+        TestConnection old = connect(second, "c", Options.DURABLE);
+        second.refuses = true;
+        TestConnection interrupted = TestConnection.ask(first, "c", Options.DURABLE);
+        cluster.runWithoutCommit();
+        assertFalse(interrupted.isIn());
+        cluster.run();
+        cluster.kill(first);
+
+        TestConnection next = askAtTheNextLeader("c", Options.DURABLE);
+        cluster.advanceMillis(500);
+        assertFalse(next.isIn());
+
+        second.refuses = false;
+        cluster.advanceMillis(2_000);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, old.closed);
+        assertTrue(next.isIn());
+    }
+
     @Test
     void aNodeThatIsGoneHasNobody() {
         connect(second, "c", Options.TRANSIENT);
