@@ -305,8 +305,8 @@ mqtt:
   outbound:
     # Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped; the default is lower on small machines
     #maxBytes: 1MiB
-    # How long a slow consumer's buffer may stay full before it is disconnected
-    #slowReaderTimeout: 30s
+    # How long a client with a full outbound buffer may read nothing before it is disconnected
+    #slowReaderTimeout: 5m
   queue:
     # Maximum messages in a client's queue. Unless a limit or the policy is set, a persistent session borrows more from storage.queueBudget
     #maxMessages: 100000

@@ -29,7 +29,8 @@ public record QueueLimits(
      * What the configuration says about a full queue.
      *
      * @param dropConfigured the operator has chosen a drop policy
-     * @param borrows the limits are only a share, beyond which a stored queue uses the disk budget
+     * @param borrows the limits are only a share, beyond which a stored queue uses the disk budget,
+     *     and a clean session spare heap
      * @param slow a stored queue is protected: it slows and rejects publishers, and never drops
      */
     public record Overflow(boolean dropConfigured, boolean borrows, boolean slow) {
@@ -100,26 +101,5 @@ public record QueueLimits(
             }
         }
         return this;
-    }
-
-    /** These limits, with no queue above that size. */
-    public QueueLimits cappedAt(long bytes) {
-        List<ClientClass> capped =
-                classes.stream()
-                        .map(
-                                each ->
-                                        new ClientClass(
-                                                each.users(),
-                                                each.groups(),
-                                                each.limits().cappedAt(bytes)))
-                        .toList();
-        return new QueueLimits(
-                messagesMax,
-                Math.min(bytesMax, bytes),
-                dropOldest,
-                inflightMax,
-                fastInflightMax,
-                capped,
-                overflow);
     }
 }

@@ -9,10 +9,12 @@ final class TransientQueue {
 
     private final QueueLimits limits;
     private final DropListener drops;
+    private final QueueAccount account;
     private @Nullable ArrayDeque<Delivery> waiting;
     private long bytes;
 
-    TransientQueue(QueueLimits limits, DropListener drops) {
+    TransientQueue(QueueLimits limits, DropListener drops, QueueAccount account) {
+        this.account = account;
         this.limits = limits;
         this.drops = drops;
     }
@@ -40,24 +42,28 @@ final class TransientQueue {
         }
         waiting.add(delivery);
         bytes += size;
+        account.added(delivery.message(), size() == 1);
     }
 
     @Nullable Delivery poll() {
         Delivery first = waiting == null ? null : waiting.poll();
         if (first != null) {
             bytes -= first.message().bytes();
+            account.removed(first.message(), size() == 0);
         }
         return first;
     }
 
-    /** True if there is no room for so many bytes: another message goes, or the new one. */
+    /** Without a drop policy, an empty queue takes a message of any size. */
     boolean isFullFor(int size) {
-        return size() >= limits.messagesMax() || bytes + size > limits.bytesMax();
+        QueueLimits.Overflow overflow = limits.overflow();
+        boolean limitsBytes = !overflow.borrows() && (size() > 0 || overflow.dropConfigured());
+        return size() >= limits.messagesMax() || (limitsBytes && bytes + size > limits.bytesMax());
     }
 
     private boolean makeRoom(int size) {
-        if (size > limits.bytesMax()) {
-            return false;
+        if (size > limits.bytesMax() && isFullFor(size)) {
+            return false; // it is not worth the whole queue
         }
         while (isFullFor(size)) {
             Delivery oldest = limits.dropOldest() ? poll() : null;

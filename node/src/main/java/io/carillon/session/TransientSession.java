@@ -48,7 +48,16 @@ public final class TransientSession {
      */
     public TransientSession(
             int receiveMaximum, int keepAliveSeconds, QueueLimits limits, DropListener drops) {
-        this.outbox = new TransientQueue(limits, drops);
+        this(receiveMaximum, keepAliveSeconds, limits, drops, QueueAccount.NONE);
+    }
+
+    public TransientSession(
+            int receiveMaximum,
+            int keepAliveSeconds,
+            QueueLimits limits,
+            DropListener drops,
+            QueueAccount account) {
+        this.outbox = new TransientQueue(limits, drops, account);
         this.window =
                 new SendWindow(
                         new WindowLimit(

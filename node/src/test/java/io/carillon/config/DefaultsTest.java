@@ -126,7 +126,7 @@ final class DefaultsTest {
             mqtt.maxTopicLevels 128
             mqtt.maxUserProperties 64
             mqtt.outbound.maxBytes 1048576
-            mqtt.outbound.slowReaderTimeout 30000
+            mqtt.outbound.slowReaderTimeout 300000
             mqtt.outboundTopicAliasMax 32
             mqtt.overload.heapPercent 90
             mqtt.overload.loopDelay 5000

@@ -605,12 +605,13 @@ final class PublishTest {
         TestClient writer = broker.open().in(MqttVersion.V5, "w");
         writer.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
         writer.send(publish("a", "2", QoS.AT_LEAST_ONCE, 2));
-        broker.memory.queued(0, 2 << 20);
+        Message large = Message.of(Topic.of("other"), new byte[2 << 20]);
+        broker.memory.queues().added(large, true);
         writer.send(publish("a", "3", QoS.AT_LEAST_ONCE, 3));
         assertEquals(1, broker.count(NetCount.DROPPED_QUEUE_FULL));
         reader.expect(publish("a", "1", QoS.AT_LEAST_ONCE, 1)).send(new Puback(1));
         reader.expect(publish("a", "2", QoS.AT_LEAST_ONCE, 2));
-        broker.memory.queued(2 << 20, 0);
+        broker.memory.queues().removed(large, true);
         writer.send(publish("a", "4", QoS.AT_LEAST_ONCE, 4));
         reader.lose();
         assertFalse(broker.memory.queuesFull());

@@ -317,8 +317,8 @@ public final class MqttKeys {
             KEYS.of(
                     "mqtt.outbound.slowReaderTimeout",
                     Units.millis("1s", "1h"),
-                    "30s",
-                    "How long a slow consumer's buffer may stay full before it is disconnected");
+                    "5m",
+                    "How long a client with a full outbound buffer may read nothing before it is disconnected");
 
     public static final Key<Integer> QUEUE_MAX_MESSAGES =
             KEYS.clusterWide(

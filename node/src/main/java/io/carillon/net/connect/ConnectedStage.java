@@ -139,11 +139,13 @@ public final class ConnectedStage implements Stage {
         this.keepAlive =
                 negotiated.keepAliveSeconds() == 0
                         ? null
-                        : new KeepAlive(
-                                connection.deliveryLoop(),
-                                connection.gate(),
-                                negotiated.keepAliveSeconds(),
-                                this::silent);
+                        : new KeepAlive(connection, negotiated.keepAliveSeconds());
+        connection
+                .out()
+                .pace(
+                        connection.listener(),
+                        broker.limits().queue().of(client.principal()),
+                        negotiated.keepAliveSeconds());
         watchExpiry();
     }
 
@@ -363,8 +365,8 @@ public final class ConnectedStage implements Stage {
 
     @Override
     public void turnEnded() {
-        if (heard && keepAlive != null) {
-            keepAlive.heard();
+        if (keepAlive != null) {
+            keepAlive.heard(heard);
         }
         heard = false;
         session.turnEnded();
@@ -399,13 +401,6 @@ public final class ConnectedStage implements Stage {
     @Override
     public int keepAliveSeconds() {
         return keepAlive == null ? 0 : keepAlive.seconds();
-    }
-
-    private void silent() {
-        connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
-        connection.close(
-                ReasonCode.KEEP_ALIVE_TIMEOUT,
-                "no packet received within 1.5 times the keep alive");
     }
 
     /**
@@ -518,10 +513,7 @@ public final class ConnectedStage implements Stage {
     /** Whether a load balancer can send the client to another node when it reconnects. */
     @AnyThread
     public boolean isMovable() {
-        return switch (connection.listener().transport()) {
-            case TCP, TLS, WEBSOCKET, SECURE_WEBSOCKET -> true;
-            case UDP, DTLS, IN_PROCESS -> false;
-        };
+        return connection.listener().usesTcp();
     }
 
     @AnyThread

@@ -1,35 +1,35 @@
 package io.carillon.net.connect;
 
-import io.carillon.net.loop.EventLoopDelivery;
-import io.carillon.net.loop.ReadGate;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.Timeouts;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that a client is silent for one and a half times its keep alive [MQTT-3.1.2-22]
- * [MQTT3-3.1.2-24]. A packet costs a timestamp; one timeout per connection looks at it about once
- * per keep alive. On the event loop.
+ * Disconnects a client that is silent for one and a half times its keep alive [MQTT-3.1.2-22]
+ * [MQTT3-3.1.2-24]. A client in the middle of a slow upload or download is not silent.
  */
+@OnEventLoop
 final class KeepAlive extends Timeouts.Entry {
-    private final EventLoopDelivery deliveryLoop;
-    private final ReadGate gate;
+    private final ClientConnection connection;
     private final long silenceNanosMax;
-    private final Runnable expired;
-    private long heardNanos;
+    private long packetNanos;
+    private long readNanos;
+    private boolean midPacket;
 
     /**
      * Starts at once.
      *
      * @param seconds 1 or more
-     * @param expired ends the connection
      */
-    KeepAlive(EventLoopDelivery deliveryLoop, ReadGate gate, int seconds, Runnable expired) {
-        this.deliveryLoop = deliveryLoop;
-        this.gate = gate;
+    KeepAlive(ClientConnection connection, int seconds) {
+        this.connection = connection;
         this.silenceNanosMax = TimeUnit.SECONDS.toNanos(seconds) * 3 / 2;
-        this.expired = expired;
-        heard();
-        deliveryLoop.timeouts().set(this, silenceNanosMax);
+        heard(true);
+        connection.deliveryLoop().timeouts().set(this, silenceNanosMax);
     }
 
     /** What was agreed with the client. */
@@ -37,26 +37,49 @@ final class KeepAlive extends Timeouts.Entry {
         return (int) TimeUnit.NANOSECONDS.toSeconds(silenceNanosMax * 2 / 3);
     }
 
-    /** A packet has come. */
-    void heard() {
-        heardNanos = deliveryLoop.loop().ticker().nanoTime();
+    /** Bytes have arrived, if only a part of a packet or TLS record. */
+    void heard(boolean wholePacket) {
+        if (wholePacket || midPacket) { // a single fragment is no transfer yet
+            readNanos = connection.nowNanos();
+        }
+        if (wholePacket) {
+            packetNanos = readNanos;
+        }
+        midPacket = !wholePacket;
     }
 
     void stop() {
-        deliveryLoop.timeouts().clear(this);
+        connection.deliveryLoop().timeouts().clear(this);
     }
 
     @Override
     protected void timedOut() {
-        if (!gate.isOpen()) {
-            // We don't listen: that is not the client's silence.
-            heard();
+        if (!connection.gate().isOpen()) {
+            heard(true); // the node is not reading
         }
-        long left = silenceNanosMax - (deliveryLoop.loop().ticker().nanoTime() - heardNanos);
+        long left = silenceNanosMax - (connection.nowNanos() - packetNanos);
         if (left <= 0) {
-            expired.run();
-        } else {
-            deliveryLoop.timeouts().set(this, left);
+            left = extendForTransfer();
         }
+        if (left <= 0) {
+            connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
+            connection.close(
+                    ReasonCode.KEEP_ALIVE_TIMEOUT,
+                    "no packet received within 1.5 times the keep alive");
+        } else if (!connection.isClosed()) {
+            connection.deliveryLoop().timeouts().set(this, left);
+        }
+    }
+
+    /** The time until the next check; not positive if no transfer is in progress. */
+    private long extendForTransfer() {
+        long halfKeepAlive = silenceNanosMax / 3;
+        long sinceRead = connection.nowNanos() - readNanos;
+        if (sinceRead < 2 * halfKeepAlive) {
+            // Its PINGREQ is stuck behind its own upload, and it would give up without a response.
+            connection.write(new Pingresp());
+        }
+        long silence = Math.min(sinceRead, connection.out().nanosSinceDownload());
+        return Math.min(silenceNanosMax - silence, halfKeepAlive);
     }
 }

@@ -179,7 +179,7 @@ public final class ClientConnection implements Watcher.Party {
         return nowNanos() - pingedNanos;
     }
 
-    long nowNanos() {
+    public long nowNanos() {
         return deliveryLoop.loop().ticker().nanoTime();
     }
 
@@ -361,6 +361,7 @@ public final class ClientConnection implements Watcher.Party {
     private @Nullable Packet observed(@Nullable Packet packet) {
         if (packet != null) {
             deliveryLoop.received().add(packet);
+            out.received(packet);
             Watcher watcher = deliveryLoop.watcher();
             if (watcher != null) {
                 watcher.packet(this, true, packet);
@@ -413,33 +414,16 @@ public final class ClientConnection implements Watcher.Party {
     public void writabilityChanged() {
         if (!closed) {
             boolean congested = out.congested();
-            if (congested || slowReader != null) {
-                slowReader().congested(congested);
+            if (congested && slowReader == null) {
+                slowReader = new SlowReader(this, broker.limits().slowReaderTimeoutMillis());
+            }
+            if (slowReader != null) {
+                slowReader.congested(congested);
             }
             if (!congested) {
                 stage.writable();
             }
         }
-    }
-
-    private SlowReader slowReader() {
-        SlowReader current = slowReader;
-        if (current == null) {
-            current =
-                    new SlowReader(
-                            deliveryLoop.timeouts(),
-                            broker.limits().slowReaderTimeoutMillis(),
-                            this::readsTooSlowly);
-            slowReader = current;
-        }
-        return current;
-    }
-
-    private void readsTooSlowly() {
-        count(NetCount.SLOW_READERS_DISCONNECTED);
-        close(
-                ReasonCode.QUOTA_EXCEEDED,
-                "slow consumer: the client is not reading from its connection");
     }
 
     // What the shard says.

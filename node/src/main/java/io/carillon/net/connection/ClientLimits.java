@@ -16,13 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param topicAliasMaximum aliases that a client may set
  * @param topicAliasesSentMax aliases that the server sets towards a client that takes any
  * @param subscriptionsMax per client
- * @param queue what may wait in memory for a client and be in flight to it; bytes are cut to eight
- *     times {@code outboundBytesMax}
+ * @param queue what may wait in memory for a client and be in flight to it
  * @param outboundBytesMax what may wait in the channel to a client until it counts as congested
  * @param connectTimeoutMillis from the connection to the CONNACK
  * @param publishTimeoutMillis how long a message may take to be stored
  * @param batchIntervalMillis how long a sparse publisher's message may wait for others; 0 for never
- * @param slowReaderTimeoutMillis how long a client may be congested without a break
+ * @param slowReaderTimeoutMillis how long a client may be congested without reading
  * @param publishRate beyond which a client is read from more slowly
  * @param responseInformation told to 5.0 clients that ask, or null for none
  */
@@ -48,7 +47,6 @@ public record ClientLimits(
         PublishRate publishRate,
         @Nullable String responseInformation) {
 
-    /** A queue in memory takes no more bytes than so many full channels. */
     private static final int QUEUE_OUTBOUNDS_MAX = 8;
 
     /** Everything allowed, with the bounds that suit most. */
@@ -75,7 +73,8 @@ public record ClientLimits(
                     PublishRate.UNLIMITED,
                     null);
 
-    public ClientLimits {
-        queue = queue.cappedAt((long) outboundBytesMax * QUEUE_OUTBOUNDS_MAX);
+    /** The heap that a client with these limits may use without borrowing. */
+    public long shareBytes(QueueLimits limits) {
+        return Math.min(limits.bytesMax(), (long) outboundBytesMax * QUEUE_OUTBOUNDS_MAX);
     }
 }

@@ -39,4 +39,11 @@ public record ListenerInfo(
 
         @Nullable X509Certificate of(Channel channel);
     }
+
+    public boolean usesTcp() {
+        return switch (transport) {
+            case TCP, TLS, WEBSOCKET, SECURE_WEBSOCKET -> true;
+            case UDP, DTLS, IN_PROCESS -> false;
+        };
+    }
 }

@@ -13,13 +13,18 @@ import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.Latencies;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.TurnWriter;
+import io.carillon.net.send.SendPacer;
+import io.carillon.session.QueueLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +55,12 @@ public final class Outbound implements TurnWriter {
     private @Nullable ByteBuf buffer;
     private int bufferBytes = BUFFER_BYTES_MIN;
     private boolean flushing;
+
+    /** Null until the first message, and for clients without a socket of their own. */
+    private @Nullable SendPacer pacer;
+
+    private boolean paced;
+    private int windowKeepAliveSeconds;
 
     /** The channel was seen to take more, and has been given nothing since. */
     private boolean hasRoom;
@@ -89,6 +100,41 @@ public final class Outbound implements TurnWriter {
         }
     }
 
+    /** Lets responses overtake messages. A window that the operator has fixed has no byte limit. */
+    public void pace(ListenerInfo listener, QueueLimits limits, int keepAliveSeconds) {
+        paced = listener.usesTcp();
+        windowKeepAliveSeconds =
+                limits.fastInflightMax() > limits.inflightMax() ? keepAliveSeconds : 0;
+    }
+
+    /** For a client whose acknowledgements say nothing about its link. */
+    public void removeByteWindow() {
+        windowKeepAliveSeconds = 0;
+        if (pacer != null) {
+            pacer.removeWindow();
+        }
+    }
+
+    /** Sees each packet from the client. */
+    void received(Packet packet) {
+        if (pacer != null && (packet instanceof Puback || packet instanceof Pubrec)) {
+            pacer.acknowledged();
+        }
+    }
+
+    long nanosSinceProgress() {
+        return pacer == null ? Long.MAX_VALUE : nowNanos() - pacer.progressNanos();
+    }
+
+    /** The time since a download last kept the link busy; negative if it probably still does. */
+    public long nanosSinceDownload() {
+        return pacer == null ? Long.MAX_VALUE : pacer.nanosSinceDownload();
+    }
+
+    private long nowNanos() {
+        return deliveryLoop.loop().ticker().nanoTime();
+    }
+
     boolean hasVersion() {
         return encoder != null;
     }
@@ -103,22 +149,51 @@ public final class Outbound implements TurnWriter {
         if (encoder == null || closed) {
             return false;
         }
-        ByteBuf out = buffer();
+        if (pacer == null && paced && packet instanceof Publish) {
+            pacer =
+                    new SendPacer(
+                            context,
+                            deliveryLoop,
+                            bytesMax,
+                            windowKeepAliveSeconds,
+                            this::flushLater);
+        }
         Packet aliased = aliases > 0 && packet instanceof Publish publish ? alias(publish) : packet;
-        if (encoder.encode(aliased, out) == 0) {
+        if (encode(aliased, encoder) == 0) {
             return false;
         }
         deliveryLoop.sent().add(packet);
         time(packet);
-        if (out.readableBytes() >= BUFFER_BYTES_MAX) {
-            writeBuffer();
-            context.flush();
+        if (buffer != null && buffer.readableBytes() >= batchBytes()) {
+            sendBuffer();
         }
+        flushLater();
+        return true;
+    }
+
+    private int encode(Packet packet, PacketEncoder with) {
+        if (pacer != null && pacer.mustHold(packet)) {
+            hasRoom = false;
+            int held = pacer.hold(packet, with);
+            count(held);
+            return held;
+        }
+        int size = with.encode(packet, buffer());
+        if (pacer != null && size > 0) {
+            pacer.passed(packet, size);
+        }
+        return size;
+    }
+
+    private int batchBytes() {
+        return pacer == null ? BUFFER_BYTES_MAX : Math.min(BUFFER_BYTES_MAX, pacer.batchBytes());
+    }
+
+    private void flushLater() {
         if (!flushing) {
             flushing = true;
             deliveryLoop.flushLater(this);
         }
-        return true;
     }
 
     /** True if the client takes a packet of that size. */
@@ -170,10 +245,12 @@ public final class Outbound implements TurnWriter {
     @Override
     public void flush() {
         flushing = false;
-        if (buffer != null && !closed) {
-            writeBuffer();
-            context.flush();
-        }
+        // A write can call back into the session, whose packets must not fall behind newer ones.
+        do {
+            while (buffer != null && !closed) {
+                sendBuffer();
+            }
+        } while (pacer != null && !closed && pacer.drainBatch());
     }
 
     /** True while more waits in the channel than the limit allows, until half of it has left. */
@@ -188,11 +265,13 @@ public final class Outbound implements TurnWriter {
             return false;
         }
         boolean full =
-                congested()
-                        || deliveryLoop.memory().tight()
-                                && bytesMax - channel().bytesBeforeUnwritable() > BUFFER_BYTES_MAX;
+                congested() || deliveryLoop.memory().tight() && heldBytes() > BUFFER_BYTES_MAX;
         hasRoom = !full && buffer != null;
         return full;
+    }
+
+    private long heldBytes() {
+        return pacer == null ? bytesMax - channel().bytesBeforeUnwritable() : pacer.heldBytes();
     }
 
     @Override
@@ -203,17 +282,24 @@ public final class Outbound implements TurnWriter {
     /** Closes the channel once what was written has left, or without it if that takes long. */
     void close() {
         closed = true;
-        ByteBuf last = buffer;
-        buffer = null;
         hasRoom = false;
-        if (last == null || !last.isReadable() || congested()) {
-            if (last != null) {
-                last.release();
-            }
+        boolean deliver = !congested() && channel().isActive();
+        List<ByteBuf> rest = new ArrayList<>();
+        if (buffer != null) {
+            count(deliver ? buffer.readableBytes() : 0);
+            rest.add(buffer);
+            buffer = null;
+        }
+        boolean blocked = pacer != null && pacer.heldBytes() > 0;
+        if (pacer != null) {
+            pacer.close(rest::add);
+        }
+        ByteBuf last = Unpooled.wrappedBuffer(rest.toArray(ByteBuf[]::new));
+        if (!deliver || !(last.isReadable() || blocked)) {
+            last.release();
             closeNow();
             return;
         }
-        deliveryLoop.counts().add(NetCount.BYTES_SENT, last.readableBytes());
         LingeringClose.prepare(channel());
         var written = context.writeAndFlush(last).addListener(ChannelFutureListener.CLOSE);
         if (!written.isDone()) {
@@ -242,7 +328,7 @@ public final class Outbound implements TurnWriter {
         return current;
     }
 
-    private void writeBuffer() {
+    private void sendBuffer() {
         ByteBuf full = buffer;
         buffer = null;
         hasRoom = false;
@@ -256,9 +342,17 @@ public final class Outbound implements TurnWriter {
         }
         // The next turn is likely to write as much as this one.
         bufferBytes = Math.clamp(bytes, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
+        count(bytes);
+        if (pacer != null) {
+            pacer.send(full);
+        } else {
+            var _ = context.writeAndFlush(full, context.voidPromise());
+        }
+    }
+
+    private void count(int bytes) {
         bytesOut += bytes;
         deliveryLoop.counts().add(NetCount.BYTES_SENT, bytes);
-        var _ = context.write(full, context.voidPromise());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,10 @@ public final class EventLoopDeliveries {
         List<EventLoopDelivery> deliveryLoops = new ArrayList<>();
         List<EventExecutor> loops = new ArrayList<>();
         group.forEach(loops::add);
+        AtomicLong queuedBytes = new AtomicLong();
         for (EventExecutor loop : loops) {
             LoopMemory memory = share.apply(loops.size());
+            memory.queues().pool(queuedBytes, loops.size());
             deliveryLoops.add(
                     new EventLoopDelivery(
                             deliveryLoops.size(), (EventLoop) loop, inboxBytesMax, memory));

@@ -23,13 +23,12 @@ public final class LoopMemory {
 
     private static final long ONE_PACKET_BYTES = 8 << 20;
 
-    private final long queuedBytesMax;
+    private final QueueMemory queues;
     private final long bufferBytesMax;
     private final long unfinishedBytesMax;
-    private long queuedBytes;
     private long unfinishedBytes;
     private long lookaheadBytes;
-    private int queues;
+    private long backlogBytes;
     private volatile boolean tight;
 
     /**
@@ -38,7 +37,7 @@ public final class LoopMemory {
      */
     public LoopMemory(long queuedBytesMax, long bufferBytesMax, long unfinishedBytesMax) {
         this.unfinishedBytesMax = unfinishedBytesMax;
-        this.queuedBytesMax = queuedBytesMax;
+        this.queues = new QueueMemory(queuedBytesMax);
         this.bufferBytesMax = bufferBytesMax;
     }
 
@@ -52,20 +51,17 @@ public final class LoopMemory {
         return new LoopMemory(heap / QUEUES_PART / loops, buffers / 4 * 3, unfinished);
     }
 
-    /** The queue of a session has changed its size in bytes. */
-    public void queued(long before, long after) {
-        queuedBytes += after - before;
-        queues += Long.signum(after) - Long.signum(before);
+    public QueueMemory queues() {
+        return queues;
     }
 
-    /**
-     * Whether a queue of that size must give way. Those below the average get a quarter more
-     * memory.
-     */
-    public boolean exceeds(long queueBytes) {
-        return queuesFull()
-                && (queueBytes * queues >= queuedBytes
-                        || queuedBytes - queuedBytesMax > queuedBytesMax / 4);
+    /** Encoded packets that wait for slow links take so many bytes more, or less. */
+    public void backlog(long bytes) {
+        backlogBytes += bytes;
+    }
+
+    public boolean backlogsFull() {
+        return tight || backlogBytes > unfinishedBytesMax;
     }
 
     /** The input of paused clients takes so many bytes more, or less. */
@@ -89,7 +85,7 @@ public final class LoopMemory {
 
     /** True while no more messages should wait for clients. */
     public boolean queuesFull() {
-        return queuedBytes > queuedBytesMax;
+        return queues.isFull();
     }
 
     /** Looks how much the buffers of the process take; once per turn. */

@@ -1,6 +1,7 @@
 package io.carillon.net.loop;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.ConsumerLag;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Divides an event loop's {@link PublishLimit} among its QoS 1 and 2 publishers, in rounds. A
  * publisher that has used its share of a round waits for the next, behind all lighter ones. The
- * pacer is idle until a consumer falls behind, or publishes monopolize the loop.
+ * pacer is idle until a consumer falls behind, or publishes monopolize the loop. A consumer affects
+ * only the publishers of its own topics.
  */
 @OnEventLoop
 public final class PublishPacer {
@@ -22,6 +24,7 @@ public final class PublishPacer {
 
     private final EventLoop loop;
     private final LongTurns turns;
+    private final PacedTopics topics = new PacedTopics();
     private final ConsumerLag.Reports reports;
     private final Deque<Publisher> light = new ArrayDeque<>();
     private final Deque<Publisher> heavy = new ArrayDeque<>();
@@ -55,9 +58,9 @@ public final class PublishPacer {
         }
 
         /** Counts a PUBLISH that awaits its outcome; true if that pauses the publisher. */
-        public boolean published(int packetId) {
+        public boolean published(int packetId, Topic topic) {
             PublishLimit active = activeLimit();
-            if (active == null) {
+            if (active == null || !topics.includes(topic)) {
                 return false;
             }
             if (permits == null) {
@@ -100,10 +103,12 @@ public final class PublishPacer {
         if (limit == null && (inLongTurn > 0 || reports.peek() != ConsumerLag.NONE)) {
             PublishLimit started = new PublishLimit(reports.peek());
             limit = started;
+            reports.pollFilters().forEach(topics::add);
             schedulePeriod(started);
         }
         if (limit != null && inLongTurn > 0) {
             limit.lowerTo(inLongTurn);
+            topics.includeAll();
         }
         return limit;
     }
@@ -115,10 +120,13 @@ public final class PublishPacer {
     }
 
     private void endPeriod(PublishLimit active) {
+        topics.endPeriod();
+        reports.pollFilters().forEach(topics::add);
         if (active.endPeriod(reports.poll())) {
             schedulePeriod(active);
         } else {
             limit = null;
+            topics.clear();
         }
         scheduleResume(0);
         if (!heavy.isEmpty()) {

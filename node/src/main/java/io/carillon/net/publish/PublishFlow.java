@@ -231,7 +231,7 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     private void pace(Publish packet) {
-        if (pacing.published(packet.packetId())) {
+        if (pacing.published(packet.packetId(), packet.message().topic())) {
             connection.count(NetCount.PUBLISHERS_PAUSED);
         }
     }

@@ -87,7 +87,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.permission = new ReceivePermission(broker.access(), client.identity());
         this.poison = new PoisonWatch(connection, broker, client);
         QueueLimits limits = broker.limits().queue().of(client.principal());
-        this.unansweredBytesMax = limits.bytesMax();
+        this.unansweredBytesMax = broker.limits().shareBytes(limits);
         int window = Math.min(receiveMaximum, limits.inflightMax());
         this.windowCeiling = GrowingWindow.ceiling(limits, receiveMaximum, keepAliveSeconds);
         this.bursts =

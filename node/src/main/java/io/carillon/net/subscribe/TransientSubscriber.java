@@ -17,7 +17,6 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.Delivery;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
-import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
@@ -36,10 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 final class TransientSubscriber implements LoopSubscriber, DropListener {
-    // The rest of a departed member's backlog stays on disk.
-    private static final int HANDOVER_MESSAGES_MAX = 512;
-    private static final long HANDOVER_BYTES_MAX = 1024 * 1024;
-
     private final ClientConnection connection;
     private final Broker broker;
     private final String clientId;
@@ -65,9 +60,6 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** It is denied, and has left a message to another member. */
     private volatile boolean yielding;
 
-    /** What this session's queue counts for in the memory of the loop. */
-    private long accountedBytes;
-
     private int accountedInFlight;
 
     TransientSubscriber(
@@ -88,7 +80,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         receiveMaximum,
                         keepAliveSeconds,
                         broker.limits().queue().of(client.principal()),
-                        this);
+                        this,
+                        connection.deliveryLoop().memory().queues());
     }
 
     /**
@@ -177,7 +170,6 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return !crowded && !yielding;
     }
 
-    /** Half of the queue stays free for new messages. */
     private boolean declines(Publication publication, Target target) {
         if (publication.source() != Publication.Source.HANDOVER
                 || !publication.qos().acknowledged()) {
@@ -191,23 +183,17 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         if (session.waiting() == 0) {
             return false;
         }
-        QueueLimits limits = session.limits();
-        if (isMemoryFull()
-                || session.waiting() >= Math.min(HANDOVER_MESSAGES_MAX, limits.messagesMax() / 2)
-                || session.waitingBytes() + publication.message().bytes()
-                        > Math.min(HANDOVER_BYTES_MAX, limits.bytesMax() / 2)) {
+        if (!capacity().acceptsHandover(publication.message())) {
             crowded = true;
         }
         return crowded;
     }
 
-    /** From half of a limit on, until it is down to a quarter. */
-    private boolean isShortOfRoom() {
-        int part = stalled ? 4 : 2;
-        return session.waiting() > 0
-                && (isMemoryFull()
-                        || session.waiting() >= session.limits().messagesMax() / part
-                        || session.waitingBytes() >= session.limits().bytesMax() / part);
+    private QueueCapacity capacity() {
+        return new QueueCapacity(
+                session,
+                connection.deliveryLoop().memory().queues(),
+                broker.limits().shareBytes(session.limits()));
     }
 
     private void updateStalled() {
@@ -216,7 +202,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         }
         boolean now =
                 denied
-                        || isShortOfRoom()
+                        || capacity().isLow(stalled)
                         || broker.features()
                                 .shards()
                                 .shared()
@@ -286,6 +272,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     JobFeed jobs() {
         if (jobs == null) {
             jobs = new JobFeed();
+            connection.out().removeByteWindow();
         }
         return jobs;
     }
@@ -307,12 +294,11 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private DropListener.@Nullable Cause send(
             Message message, QoS qos, boolean retain, int[] identifiers, @Nullable Share share) {
         if (qos.acknowledged()) {
-            if (!session.limits().overflow().dropConfigured()
-                    && (isMemoryFull() || session.isFullFor(message.bytes()))) {
+            if (!session.limits().overflow().dropConfigured() && capacity().isFullFor(message)) {
                 overflow(message, qos, share);
                 return null;
             }
-            if (isMemoryFull()) {
+            if (capacity().isMemoryFull()) {
                 dropped(message, qos, DropListener.Cause.QUEUE_FULL);
                 return DropListener.Cause.QUEUE_FULL;
             }
@@ -349,11 +335,6 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         } else {
             dropped(message, qos, DropListener.Cause.QUEUE_FULL);
         }
-    }
-
-    /** True while the clients of this loop hold too much, and this one is among the largest. */
-    private boolean isMemoryFull() {
-        return session.waiting() > 0 && connection.deliveryLoop().memory().exceeds(accountedBytes);
     }
 
     /** Sends a QoS 0 message, or says why not. */
@@ -442,9 +423,6 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     private void account() {
-        long waiting = session.waitingBytes();
-        connection.deliveryLoop().memory().queued(accountedBytes, waiting);
-        accountedBytes = waiting;
         int inFlight = session.inFlight();
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
         accountedInFlight = inFlight;
@@ -458,7 +436,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 session.subscriptions(),
                 broker.limits().queue().of(Client.principal(identity)),
                 new QueueSize(session.waiting(), session.waitingBytes(), session.inFlight()),
-                isMemoryFull() || session.isFullFor(like.bytes()),
+                capacity().isFullFor(like),
                 session.isWindowFull(),
                 connection.out().takesNoMore(),
                 null,
@@ -476,7 +454,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     /** False if queueing the message would drop it or another one, and waiting would avoid that. */
     boolean hasRoomFor(Message message) {
-        return session.waiting() == 0 || !(isMemoryFull() || session.isFullFor(message.bytes()));
+        return capacity().acceptsReplay(message);
     }
 
     boolean subscribed(String filter) {

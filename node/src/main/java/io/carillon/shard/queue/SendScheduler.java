@@ -8,6 +8,7 @@ import io.carillon.session.GrowingWindow;
 import io.carillon.session.Outbox;
 import io.carillon.session.OutboxSender;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -122,7 +123,12 @@ public final class SendScheduler {
             window.storeIfNeeded(sentMax -> storeSentMax(session, sentMax, effects));
             long roundTripMillis = window.sampleLag(nowMillis);
             if (roundTripMillis > 0) {
-                shard.metrics().consumerLag.fromShard(roundTripMillis);
+                List<String> filters =
+                        session.subscriptions().values().stream()
+                                .limit(ConsumerLag.FILTERS_MAX)
+                                .map(each -> each.filter().pattern())
+                                .toList();
+                shard.metrics().consumerLag.fromShard(roundTripMillis, filters);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.carillon.net.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.ConsumerLag;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
@@ -27,6 +28,7 @@ final class PublishPacerTest {
         private final ReadGate gate = new ReadGate(host, this::send);
         private final PublishPacer.Publisher publisher = pacer.publisher(gate);
         private final int window;
+        private Topic topic = Topic.of("fleet/1");
         private int due;
         private int sent;
         private int acknowledged;
@@ -42,7 +44,7 @@ final class PublishPacerTest {
                     && sent - acknowledged < window
                     && !gate.isShutFor(ReadGate.Reason.PACING)) {
                 int id = ++sent;
-                pauses += publisher.published(id) ? 1 : 0;
+                pauses += publisher.published(id, topic) ? 1 : 0;
                 if (!stalled) {
                     broker.add(
                             () -> {
@@ -84,6 +86,13 @@ final class PublishPacerTest {
     void aConsumerThatIsSlowerThanTheBrokerPausesNoPublisher() {
         start(4, 256);
         run(5_000, 400);
+        assertEquals(0, pauses);
+    }
+
+    @Test
+    void aLaggingConsumerPausesNoPublisherOfOtherTopics() {
+        start(4, 256).forEach(device -> device.topic = Topic.of("other"));
+        run(3_000, 1);
         assertEquals(0, pauses);
     }
 
@@ -134,7 +143,7 @@ final class PublishPacerTest {
 
     private void run(int millis, long consumerRoundTripMillis) {
         for (int i = 0; i < millis; i++) {
-            lag.fromShard(consumerRoundTripMillis);
+            lag.fromShard(consumerRoundTripMillis, List.of("fleet/+"));
             host.advanceTimeBy(1, TimeUnit.MILLISECONDS);
             for (int left = Math.min(PER_MILLI, broker.size()); left > 0; left--) {
                 broker.remove().run();

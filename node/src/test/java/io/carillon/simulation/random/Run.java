@@ -27,6 +27,7 @@ import io.carillon.simulation.random.workload.LimitedQueues;
 import io.carillon.simulation.random.workload.Permissions;
 import io.carillon.simulation.random.workload.Presence;
 import io.carillon.simulation.random.workload.Publishers;
+import io.carillon.simulation.random.workload.RemoteDevice;
 import io.carillon.simulation.random.workload.Retained;
 import io.carillon.simulation.random.workload.SharedGroups;
 import io.carillon.simulation.random.workload.Sink;
@@ -93,6 +94,11 @@ final class Run {
         add(Feature.WILLS, () -> new Wills(run, clients));
         workloads.addAll(
                 List.of(permissions, new Publishers(run, clients), new Subscribers(run, clients)));
+        if (plan.has(Fault.NARROW_CLIENT_LINK)) {
+            RemoteDevice device = new RemoteDevice(run, clients);
+            faults.onNarrowLink(device::narrowLink);
+            workloads.add(device);
+        }
         add(Feature.CHURN, () -> new Churn(run, clients));
         add(Feature.RETAINED, () -> new Retained(run, clients));
         add(Feature.SHARED_GROUPS, () -> new SharedGroups(run, clients));

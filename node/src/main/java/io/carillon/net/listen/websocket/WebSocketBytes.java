@@ -27,12 +27,17 @@ final class WebSocketBytes extends ChannelDuplexHandler {
 
     private boolean closing;
 
+    // Of the current read.
+    private boolean sawFrame;
+    private boolean sawData;
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (closing) {
             ReferenceCountUtil.release(message);
             return;
         }
+        sawFrame = true;
         switch (message) {
             case BinaryWebSocketFrame frame -> pass(context, frame.content());
             case ContinuationWebSocketFrame frame -> pass(context, frame.content());
@@ -53,6 +58,17 @@ final class WebSocketBytes extends ChannelDuplexHandler {
                 ReferenceCountUtil.release(message);
                 close(context, WebSocketCloseStatus.PROTOCOL_ERROR, context.newPromise());
             }
+        }
+    }
+
+    /** A read counts for the MQTT keep-alive, which WebSocket pings alone must not satisfy. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        boolean onlyControl = sawFrame && !sawData;
+        sawFrame = false;
+        sawData = false;
+        if (!onlyControl) {
+            context.fireChannelReadComplete();
         }
     }
 
@@ -102,8 +118,9 @@ final class WebSocketBytes extends ChannelDuplexHandler {
         context.channel().closeFuture().addListener(_ -> late.cancel(false));
     }
 
-    private static void pass(ChannelHandlerContext context, ByteBuf bytes) {
+    private void pass(ChannelHandlerContext context, ByteBuf bytes) {
         if (bytes.isReadable()) {
+            sawData = true;
             context.fireChannelRead(bytes);
         } else {
             bytes.release();

@@ -6,7 +6,6 @@ import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Pingresp;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
@@ -236,7 +235,7 @@ public final class Client {
             }
             case Unsuback ack ->
                     session.subscriptions.answered(ack.packetId(), ack.reasons(), from);
-            case Pingresp _ -> {}
+            case Pingresp _ -> from.pingAnswered();
             case Disconnect disconnect -> {
                 run.trace.add(
                         from, "gets DISCONNECT", disconnect.reason(), disconnect.reasonString());
@@ -289,7 +288,7 @@ public final class Client {
                     if (over.end == null && over.heardAt < pingedAt) {
                         disconnect(Connection.End.TIMEOUT);
                     } else if (over.end == null) {
-                        over.send(new Pingreq());
+                        over.ping();
                         keepAlive(over);
                     }
                 });

@@ -5,6 +5,7 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
@@ -16,7 +17,9 @@ import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimSocket;
+import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,9 @@ public final class Connection implements SimSocket.Listener {
     /** When the client's next connection was accepted. */
     long replacedAt = NEVER;
 
+    public long slowestPingMillis;
+
+    final Queue<Long> pingedAt = new ArrayDeque<>();
     long heardAt;
     long busyUntil;
     final Set<Integer> unacknowledged = new HashSet<>();
@@ -87,6 +93,17 @@ public final class Connection implements SimSocket.Listener {
 
     void send(Packet packet) {
         socket.send(codec.encode(packet));
+    }
+
+    void ping() {
+        pingedAt.add(run.now());
+        send(new Pingreq());
+    }
+
+    void pingAnswered() {
+        if (pingedAt.poll() instanceof Long at) {
+            slowestPingMillis = Math.max(slowestPingMillis, run.now() - at);
+        }
     }
 
     void close(End how) {

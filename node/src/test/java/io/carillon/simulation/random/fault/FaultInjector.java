@@ -23,6 +23,7 @@ public final class FaultInjector {
     private final DiskFaults disks;
     private final Operations operations;
     private final ClientFaults clients;
+    private BooleanSupplier narrowLink = () -> false;
     private long pausedUntil;
 
     public FaultInjector(RunContext run, Clients victims, BooleanSupplier permissionChange) {
@@ -43,6 +44,10 @@ public final class FaultInjector {
                         run.timeline.disturb(run.now() - Timeline.SLOT_MILLIS, run.now());
                     }
                 });
+    }
+
+    public void onNarrowLink(BooleanSupplier fault) {
+        narrowLink = fault;
     }
 
     public boolean isHealthy() {
@@ -123,6 +128,7 @@ public final class FaultInjector {
             case FINALIZE -> operations.finalizeUpgrade(node);
             case PERMISSION_CHANGE -> permissionChange.getAsBoolean();
             case SLOW_CLIENT_LINK -> clients.slowLink(millis);
+            case NARROW_CLIENT_LINK -> narrowLink.getAsBoolean();
             case BROKEN_CLIENT_LINK -> clients.breakLink(millis);
             case STALLED_CLIENT -> clients.stall(millis);
             case ABANDONED_CONNECT -> clients.abandonConnect();

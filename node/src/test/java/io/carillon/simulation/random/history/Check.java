@@ -16,6 +16,8 @@ public enum Check {
     TIMING,
     AUTHORIZATION,
     ISOLATION,
+    /** A client that makes progress stays connected, and gets PINGRESP within its keep-alive. */
+    SLOW_LINK,
     PRESENCE,
     LIVENESS,
     BASELINE,

@@ -33,6 +33,8 @@ public enum Fault {
     FINALIZE(1),
     PERMISSION_CHANGE(1),
     SLOW_CLIENT_LINK(1),
+    /** 2,400 bit/s during a backlog or a large upload. */
+    NARROW_CLIENT_LINK(1),
     BROKEN_CLIENT_LINK(1),
     STALLED_CLIENT(1),
     /** A client gives up on its CONNECT and retries elsewhere. */
@@ -51,6 +53,7 @@ public enum Fault {
                     FINALIZE,
                     PERMISSION_CHANGE,
                     SLOW_CLIENT_LINK,
+                    NARROW_CLIENT_LINK,
                     BROKEN_CLIENT_LINK,
                     STALLED_CLIENT,
                     ABANDONED_CONNECT ->

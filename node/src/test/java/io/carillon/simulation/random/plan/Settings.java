@@ -23,6 +23,7 @@ public final class Settings {
         }
         if (plan.has(Feature.TUNING)) {
             sometimes("mqtt.maxInflight", 1, 4, 20);
+            sometimes("mqtt.outbound.slowReaderTimeout", "30s", "1h");
             sometimes("mqtt.receiveMax", 4, 32);
             sometimes("mqtt.batchInterval", "0ms", "50ms");
             sometimes("mqtt.connectTimeout", "3s", "20s");
@@ -43,6 +44,10 @@ public final class Settings {
     public <T> T set(String key, T value) {
         values.put(key, String.valueOf(value));
         return value;
+    }
+
+    public boolean has(String key) {
+        return values.containsKey(key);
     }
 
     @SafeVarargs

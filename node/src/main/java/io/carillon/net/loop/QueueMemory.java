@@ -1,0 +1,88 @@
+package io.carillon.net.loop;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.session.QueueAccount;
+import java.util.IdentityHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The heap that the queues of one event loop's clean sessions use. A loop may exceed its share
+ * while the other loops leave theirs unused.
+ */
+@OnEventLoop
+public final class QueueMemory implements QueueAccount {
+    /** Smaller changes stay local, so that loops don't contend for the node's total. */
+    private static final int REPORT_BYTES = 64 << 10;
+
+    /** From this size on, a payload in several queues counts once. */
+    private static final int LARGE_BYTES = 4 << 10;
+
+    private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
+    private final long shareBytes;
+    private long nodeBytesMax;
+    private AtomicLong nodeBytes = new AtomicLong();
+    private long reportedBytes;
+    private long usedBytes;
+    private long queuedBytes;
+    private int queues;
+
+    QueueMemory(long shareBytes) {
+        this.shareBytes = shareBytes;
+        this.nodeBytesMax = shareBytes;
+    }
+
+    /** Pools the shares of a node's loops, before any is used. */
+    void pool(AtomicLong total, int loops) {
+        nodeBytes = total;
+        nodeBytesMax = shareBytes * loops;
+    }
+
+    @Override
+    public void added(Message message, boolean first) {
+        queues += first ? 1 : 0;
+        queuedBytes += message.bytes();
+        byte[] payload = message.payload();
+        boolean shared =
+                payload.length >= LARGE_BYTES && references.merge(payload, 1, Integer::sum) > 1;
+        use(message.bytes() - (shared ? payload.length : 0));
+    }
+
+    @Override
+    public void removed(Message message, boolean last) {
+        queues -= last ? 1 : 0;
+        queuedBytes -= message.bytes();
+        byte[] payload = message.payload();
+        boolean shared =
+                payload.length >= LARGE_BYTES
+                        && references.computeIfPresent(payload, (_, n) -> n == 1 ? null : n - 1)
+                                != null;
+        use((shared ? payload.length : 0) - message.bytes());
+    }
+
+    private void use(int bytes) {
+        usedBytes += bytes;
+        if (Math.abs(usedBytes - reportedBytes) >= REPORT_BYTES) {
+            nodeBytes.addAndGet(usedBytes - reportedBytes);
+            reportedBytes = usedBytes;
+        }
+    }
+
+    private long excessBytes() {
+        return nodeBytes.get() + usedBytes - reportedBytes - nodeBytesMax;
+    }
+
+    public boolean isFull() {
+        return excessBytes() > 0;
+    }
+
+    /**
+     * Whether a queue of that size must give way. Those below the average, or on a loop within its
+     * share, get a quarter more memory.
+     */
+    public boolean exceeds(long queueBytes) {
+        long excess = excessBytes();
+        return excess > nodeBytesMax / 4
+                || (excess > 0 && usedBytes > shareBytes && queueBytes * queues >= queuedBytes);
+    }
+}

@@ -1,0 +1,137 @@
+package io.carillon.net.send;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.carillon.net.listen.channel.SlowestLink;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits a client's unacknowledged bytes to what its link carries in a little more than a round
+ * trip. Unlike the socket, acknowledgements reveal the link's speed through a buffering proxy too.
+ * Each one counts for the oldest message.
+ */
+final class ByteWindow {
+    private static final int INITIAL_BYTES_MIN = 1 << 10;
+    private static final int INITIAL_BYTES_MAX = 16 << 10;
+    private static final int GROWTH_MAX = 4;
+    private static final long QUEUEING_NANOS = SECONDS.toNanos(1);
+    private static final long IDLE_NANOS = SECONDS.toNanos(10);
+
+    /** A socket that takes a message of this size at once is unlikely to lead to a slow link. */
+    private static final int LARGE_BYTES = 128 << 10;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private static final class Sent {
+        final int bytes;
+        final long flightBytes;
+        final long nanos;
+        @Nullable Sent next;
+
+        Sent(int bytes, long flightBytes, long nanos) {
+            this.bytes = bytes;
+            this.flightBytes = flightBytes;
+            this.nanos = nanos;
+        }
+    }
+
+    private final int initialBytes;
+    private final long latencyNanosMax;
+    private @Nullable Sent oldest;
+    private @Nullable Sent newest;
+    private long limitBytes;
+    private long flightBytes;
+    private long roundTripNanos = UNKNOWN;
+
+    /** The last acknowledgement, or the start of this flight. */
+    private long silentSinceNanos;
+
+    private boolean suspended;
+    private boolean delaysAcknowledgements;
+
+    /** The first flight takes half a keep-alive on the slowest link. */
+    ByteWindow(int keepAliveSeconds) {
+        initialBytes =
+                Math.clamp(
+                        (long) keepAliveSeconds * SlowestLink.BYTES_PER_SECOND / 2,
+                        INITIAL_BYTES_MIN,
+                        INITIAL_BYTES_MAX);
+        limitBytes = initialBytes;
+        latencyNanosMax = SECONDS.toNanos(Math.clamp(keepAliveSeconds / 2, 4, 30));
+    }
+
+    boolean hasRoom() {
+        return flightBytes < limitBytes || suspended;
+    }
+
+    void sent(int bytes, long nowNanos) {
+        flightBytes += bytes;
+        Sent sent = new Sent(bytes, flightBytes, nowNanos);
+        if (newest != null) {
+            newest.next = sent;
+        } else {
+            if (nowNanos - silentSinceNanos > IDLE_NANOS && !delaysAcknowledgements) {
+                limitBytes = initialBytes; // the link may have changed
+                roundTripNanos = UNKNOWN;
+            }
+            oldest = sent;
+            silentSinceNanos = nowNanos;
+        }
+        newest = sent;
+    }
+
+    /** False if nothing was in flight. */
+    boolean acknowledged(long nowNanos) {
+        Sent sent = oldest;
+        if (sent == null) {
+            return false;
+        }
+        oldest = sent.next;
+        if (oldest == null) {
+            newest = null;
+        }
+        flightBytes -= sent.bytes;
+        silentSinceNanos = nowNanos;
+        suspended = false;
+        adapt(sent, Math.max(1, nowNanos - sent.nanos));
+        return true;
+    }
+
+    /** It shrinks only once the keep-alive is at risk, because processing times vary widely. */
+    private void adapt(Sent sent, long latencyNanos) {
+        roundTripNanos = Math.min(roundTripNanos, latencyNanos);
+        double bytesPerNano = (double) sent.flightBytes / latencyNanos;
+        if (latencyNanos > latencyNanosMax) {
+            limitBytes =
+                    Math.clamp((long) (bytesPerNano * latencyNanosMax), initialBytes, limitBytes);
+            return;
+        }
+        // A message that was alone in flight has not queued, however long it took.
+        long unqueuedNanos = sent.flightBytes == sent.bytes ? latencyNanos : roundTripNanos;
+        long targetNanos = Math.min(unqueuedNanos * 3 / 2 + QUEUEING_NANOS, latencyNanosMax);
+        long wanted = Math.min((long) (bytesPerNano * targetNanos), GROWTH_MAX * sent.flightBytes);
+        limitBytes = Math.max(limitBytes, wanted);
+    }
+
+    /**
+     * Lifts the limit until the next acknowledgement if the link can't explain the silence: the
+     * client may be waiting for a whole batch. Call only while the socket has taken everything.
+     */
+    void suspendIfSilent(long nowNanos) {
+        if (oldest == null || hasRoom()) {
+            return;
+        }
+        long patienceNanos =
+                oldest.bytes >= LARGE_BYTES && roundTripNanos == UNKNOWN
+                        ? QUEUEING_NANOS
+                        : Math.min(
+                                latencyNanosMax,
+                                SlowestLink.ROUND_TRIP_NANOS
+                                        + SlowestLink.nanosFor(oldest.bytes)
+                                        + QUEUEING_NANOS);
+        if (nowNanos - silentSinceNanos >= patienceNanos) {
+            suspended = true;
+            delaysAcknowledgements = true;
+        }
+    }
+}

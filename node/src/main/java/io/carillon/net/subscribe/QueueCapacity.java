@@ -1,0 +1,48 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.net.loop.QueueMemory;
+import io.carillon.session.TransientSession;
+
+/**
+ * Decides what a clean session's queue has capacity for.
+ *
+ * @param shareBytes bounds messages that could wait elsewhere; only live ones borrow beyond it
+ */
+record QueueCapacity(TransientSession session, QueueMemory memory, long shareBytes) {
+    // The rest of a departed member's backlog stays on disk.
+    private static final int HANDOVER_MESSAGES_MAX = 512;
+    private static final long HANDOVER_BYTES_MAX = 1024 * 1024;
+
+    /** True while the node's queues hold too much, and this one is among the largest. */
+    boolean isMemoryFull() {
+        return session.waiting() > 0 && memory.exceeds(session.waitingBytes());
+    }
+
+    boolean isFullFor(Message message) {
+        return isMemoryFull() || session.isFullFor(message.bytes());
+    }
+
+    boolean acceptsReplay(Message message) {
+        return session.waiting() == 0
+                || (!isFullFor(message) && session.waitingBytes() + message.bytes() <= shareBytes);
+    }
+
+    /** Half of the queue stays free for new messages. */
+    boolean acceptsHandover(Message message) {
+        return !isMemoryFull()
+                && session.waiting()
+                        < Math.min(HANDOVER_MESSAGES_MAX, session.limits().messagesMax() / 2)
+                && session.waitingBytes() + message.bytes()
+                        <= Math.min(HANDOVER_BYTES_MAX, shareBytes / 2);
+    }
+
+    /** From half of a limit on, until it is down to a quarter. */
+    boolean isLow(boolean wasLow) {
+        int part = wasLow ? 4 : 2;
+        return session.waiting() > 0
+                && (isMemoryFull()
+                        || session.waiting() >= session.limits().messagesMax() / part
+                        || session.waitingBytes() >= shareBytes / part);
+    }
+}
