@@ -53,6 +53,31 @@ groups:
             Bring the consumer back, or remove an abandoned session with `carillonctl session delete`. To gain time,
             enlarge the volumes or raise storage.queueBudget.
 
+      - alert: CarillonStreamCutBack
+        expr: |-
+          (carillon_stream_dropped_total > 0 unless last_over_time(carillon_stream_dropped_total[6h] offset 1h))
+          or increase(carillon_stream_dropped_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Streams on {{ $labels.node }} lose messages early"
+          description: "The disk budget ran out, so the largest streams lost {{ $value | humanize }} of their oldest messages."
+          panel: Storage / Dropped from streams
+          runbook: >-
+            `carillonctl stream list -o wide` shows the streams. Lower their maxBytes, enlarge the volumes or raise
+            storage.queueBudget.
+
+      - alert: CarillonDiskOvercommitted
+        expr: carillon_disk_budget_reserved_bytes > carillon_disk_budget_bytes
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stream reservations exceed the disk budget of {{ $labels.node }}"
+          description: "Streams that reject when full reserve {{ $value | humanize1024 }}B on {{ $labels.node }}, and can fill its disk."
+          panel: Storage / Budget and use
+          runbook: "Lower the maxBytes of those streams, enlarge the volumes or raise storage.queueBudget."
+
       - alert: CarillonDiskSlow
         expr: histogram_quantile(0.99, sum by (job, node, le) (rate(carillon_log_sync_seconds_bucket[10m]))) > 0.25
         for: 10m

@@ -115,7 +115,12 @@ const STREAM_GROUPS = [
   {
     title: 'Retention',
     open: true,
-    labels: { maxAge: 'Maximum age', maxBytes: 'Maximum size', maxMessagesPerTopic: 'Messages per topic' },
+    labels: {
+      maxAge: 'Maximum age',
+      maxBytes: 'Maximum size',
+      whenFull: 'When the stream is full',
+      maxMessagesPerTopic: 'Messages per topic',
+    },
   },
 ];
 

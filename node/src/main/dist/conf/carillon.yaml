@@ -371,7 +371,7 @@ storage:
   #writeBuffers: 64MiB
   # Minimum free disk space; below it, messages that must be stored are rejected. The default is at most 1/16 of the volume
   #diskFreeMin: 256MiB
-  # Disk space that queues without a configured limit may borrow together; auto is about half of the volume. In a cluster, the smallest replica decides
+  # Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume. In a cluster, the smallest configured size decides
   #queueBudget: auto
   # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
   #backupDir: /var/backups/carillon # example
@@ -528,8 +528,10 @@ streams:
     #filter: dev/+/data # example
     # Retention time of a message
     #maxAge: 7d
-    # Size of the stream, without replicas, above which its oldest messages are deleted
+    # Size of the stream, without replicas, at which whenFull applies
     #maxBytes: 1GiB
+    # Overflow policy: drop-oldest, or reject (reserves maxBytes of the disk budget; publishers get an error when it is used up)
+    #whenFull: drop-oldest
     # Keep only the last so many messages of each topic; 0 for no limit
     #maxMessagesPerTopic: 0
     # Logs over which the topics are spread; cannot be changed later

@@ -94,13 +94,19 @@ rows:
   - title: Disk budget
     panels:
       - timeseries: Budget and use
-        help: What queues may borrow beyond their guaranteed shares, and what they have borrowed.
+        help: What streams and queues beyond their guaranteed shares may use, and what they use. Backups are outside the budget.
         unit: bytes
         queries:
           "{{node}} budget": carillon_disk_budget_bytes{$on}
           "{{node}} used": carillon_disk_budget_used_bytes{$on}
+          "{{node}} reserved": carillon_disk_budget_reserved_bytes{$on}
+          "{{node}} backups": carillon_disk_backup_bytes{$on}
+      - timeseries: Dropped from streams
+        help: Messages per second that streams lose early because the disk budget ran out.
+        query: rate(carillon_stream_dropped_total{$on}[$__rate_interval])
+        legend: "{{node}}"
       - timeseries: Borrowers
-        help: The largest of the queues that are cut back first.
+        help: The largest borrowers, which are cut back first.
         unit: bytes
         queries:
           "{{client}}": topk(10, carillon_queue_borrowed_bytes{$on})

@@ -53,6 +53,25 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonQueueBudgetRunsOut", alertstate="firing", client="laptop", severity="warning"}', value: 1}
 
+  - name: streams that exceed the disk budget
+    interval: 1m
+    input_series:
+      - series: carillon_stream_dropped_total{node="a"}
+        values: 0x10 5x10
+      - series: carillon_disk_budget_reserved_bytes{node="a"}
+        values: 100x10 101x10
+      - series: carillon_disk_budget_bytes{node="a"}
+        values: 100x21
+    promql_expr_test:
+      - eval_time: 10m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonStreamCutBack", alertstate="firing", node="a", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonDiskOvercommitted", alertstate="firing", node="a", severity="warning"}', value: 1}
+
   - name: a disk that is slow, and a store that does not keep up
     interval: 1m
     input_series:

@@ -1,28 +1,50 @@
 package io.carillon.budget;
 
-import io.carillon.budget.ShardUsage.Debt;
+import io.carillon.budget.Debt.Kind;
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** What a node tells the others: its disk, and the borrowers of the shards that it leads. */
-public record BudgetReport(Volume volume, List<ShardUsage> shards) {
+/**
+ * What a node sends to the others: its disk, and the borrowers of the shards that it leads. The
+ * fields that 0.2.0 lacks follow at the end, where it ignores them.
+ *
+ * @param volume null from 0.2.0, whose budget shrinks when other files take space
+ */
+public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
+    /** In place of a queue's time, so that 0.2.0 ranks it last. */
+    private static final long LAST = Long.MAX_VALUE;
+
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
     public byte[] encode() {
+        Volume disk = Objects.requireNonNull(volume);
         FieldWriter out =
                 new FieldWriter(64)
-                        .putNumber(volume.budgetBytes())
-                        .putNumber(volume.storeBytes())
-                        .putNumber(volume.shortBytes())
+                        .putNumber(disk.budgetBytes())
+                        .putNumber(disk.storeBytes())
+                        .putNumber(0) // a shortage, for which 0.2.0 would delete messages
                         .putNumber(shards.size());
         for (ShardUsage usage : shards) {
             out.putNumber(usage.shard())
                     .putNumber(usage.peakBytes())
                     .putNumber(usage.debts().size());
             for (Debt debt : usage.debts()) {
-                out.putLong(debt.idleSinceMillis())
+                out.putLong(debt.kind() == Kind.QUEUE ? debt.id() : LAST)
                         .putNumber(debt.bytes())
                         .putLong(debt.growthPerSecond());
+            }
+        }
+        out.putNumber(disk.ceilingBytes()).putFlag(disk.configured());
+        for (ShardUsage usage : shards) {
+            out.putNumber(usage.sharesBytes()).putNumber(usage.reservedBytes());
+            for (Debt debt : usage.debts()) {
+                out.putNumber(KINDS.indexOf(debt.kind()))
+                        .putLong(debt.id())
+                        .putNumber(debt.count());
             }
         }
         return out.toBytes();
@@ -36,20 +58,50 @@ public record BudgetReport(Volume volume, List<ShardUsage> shards) {
     public static BudgetReport decode(byte[] bytes) {
         FieldReader in =
                 new FieldReader(bytes, () -> new IllegalArgumentException("corrupt budget report"));
-        Volume volume = new Volume(size(in), size(in), size(in));
+        long budgetBytes = size(in);
+        long storeBytes = size(in);
+        var _ = size(in);
         List<ShardUsage> shards = new ArrayList<>();
         for (int left = in.getCount(); left > 0; left--) {
-            shards.add(new ShardUsage(in.getInt(0, Short.MAX_VALUE), size(in), debts(in)));
+            shards.add(new ShardUsage(in.getInt(0, Short.MAX_VALUE), size(in), 0, 0, debts(in)));
         }
+        if (in.atEnd()) {
+            return new BudgetReport(null, shards);
+        }
+        Volume volume = new Volume(budgetBytes, storeBytes, size(in), in.getFlag());
+        shards.replaceAll(usage -> completed(usage, in));
         return new BudgetReport(volume, shards);
     }
 
     private static List<Debt> debts(FieldReader in) {
         List<Debt> debts = new ArrayList<>();
         for (int left = in.getCount(); left > 0; left--) {
-            debts.add(new Debt(in.getLong(), size(in), in.getLong()));
+            long id = in.getLong();
+            debts.add(
+                    new Debt(
+                            id == LAST ? Kind.UNSPECIFIED : Kind.QUEUE,
+                            id,
+                            1,
+                            size(in),
+                            in.getLong()));
         }
         return debts;
+    }
+
+    private static ShardUsage completed(ShardUsage usage, FieldReader in) {
+        long sharesBytes = size(in);
+        long reservedBytes = size(in);
+        List<Debt> debts = new ArrayList<>();
+        for (Debt debt : usage.debts()) {
+            debts.add(
+                    new Debt(
+                            KINDS.get(in.getInt(0, KINDS.size() - 1)),
+                            in.getLong(),
+                            in.getInt(1, Integer.MAX_VALUE),
+                            debt.bytes(),
+                            debt.growthPerSecond()));
+        }
+        return new ShardUsage(usage.shard(), usage.peakBytes(), sharesBytes, reservedBytes, debts);
     }
 
     private static long size(FieldReader in) {

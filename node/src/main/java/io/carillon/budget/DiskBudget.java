@@ -1,29 +1,28 @@
 package io.carillon.budget;
 
-import io.carillon.budget.ShardUsage.Debt;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's view of all volumes and borrowers. Every volume must hold the debts of the shards that
- * have a replica on it.
- *
- * <p>There is no coordinator: a debt is cut back by the amount that it and the less idle ones
- * exceed a limit. That does not depend on how far the cut-back of the more idle ones has come, and
- * a missing report only delays a cut. Any thread.
+ * have a replica on it. Any thread.
  */
 public final class DiskBudget {
     private final Map<Integer, ShardUsage> led = new ConcurrentHashMap<>();
     private final Map<Integer, Map<String, Borrower>> firstInLine = new ConcurrentHashMap<>();
     private volatile @Nullable Volume volume;
     private volatile IntPredicate replicas = _ -> true;
+    private volatile IntUnaryOperator replicaCount = _ -> 1;
     private volatile List<Node> others = List.of();
 
     /** A node's latest report, and the shards that have a replica there. */
@@ -36,7 +35,9 @@ public final class DiskBudget {
         volume = measured;
     }
 
-    public void setCluster(IntPredicate ownReplicas, List<Node> otherNodes) {
+    public void setCluster(
+            IntPredicate ownReplicas, IntUnaryOperator replicasOfShard, List<Node> otherNodes) {
+        replicaCount = replicasOfShard;
         replicas = ownReplicas;
         others = otherNodes;
     }
@@ -52,23 +53,25 @@ public final class DiskBudget {
         return own == null ? null : new BudgetReport(own, List.copyOf(led.values()));
     }
 
-    /**
-     * Records the usage of a shard that is led here, and returns the outlook of each of its debts.
-     */
-    public List<Outlook> update(ShardUsage usage) {
+    /** Records the usage of a shard that is led here, and returns its limits. */
+    public ShardBudget update(ShardUsage usage) {
         led.put(usage.shard(), usage);
-        List<Outlook> outlooks =
-                new ArrayList<>(Collections.nCopies(usage.debts().size(), Outlook.SAFE));
+        List<ShardUsage> all = usage();
+        List<Allocation> volumes = new ArrayList<>();
         Volume own = volume;
         if (own != null) {
-            judge(usage, own, usageOn(replicas.or(shard -> shard == usage.shard())), outlooks);
-        }
-        for (Node node : others) {
-            if (node.replicas().test(usage.shard())) {
-                judge(usage, node.report().volume(), usageOn(node.replicas()), outlooks);
+            volumes.add(allocation(own, all, replicas.or(shard -> shard == usage.shard())));
+            for (Node node : others) {
+                if (node.replicas().test(usage.shard())) {
+                    volumes.add(
+                            allocation(
+                                    Objects.requireNonNullElse(node.report().volume(), own),
+                                    all,
+                                    node.replicas()));
+                }
             }
         }
-        return outlooks;
+        return new ShardBudget(volumes, replicaCount.applyAsInt(usage.shard()), all);
     }
 
     /** Sets the borrowers of a shard that the metrics show, by client ID. */
@@ -90,59 +93,56 @@ public final class DiskBudget {
 
     /** What is borrowed on this node's volume. */
     public long borrowedBytes() {
-        return usageOn(replicas).stream().mapToLong(ShardUsage::bytes).sum();
+        return local(each -> each.usedBytes);
     }
 
     /** What may be borrowed on this node's volume. */
     public long limitBytes() {
+        return local(each -> each.limitBytes);
+    }
+
+    /** What streams have reserved on this node's volume. */
+    public long reservedBytes() {
+        return local(each -> each.reservedBytes);
+    }
+
+    /** Whether this node's part of so many bytes, spread over all shards, fits its budget. */
+    public boolean fits(long bytes, int shardCount) {
+        double part = (double) IntStream.range(0, shardCount).filter(replicas).count() / shardCount;
+        return !exists() || part * bytes <= limitBytes();
+    }
+
+    /** The reported size of a stream's partitions that other nodes lead. */
+    public long remoteStreamBytes(long key) {
+        return bytes(
+                usage().stream().filter(each -> !led.containsKey(each.shard())).toList(),
+                debt -> debt.isOfStream(key));
+    }
+
+    private long local(ToLongFunction<Allocation> value) {
         Volume own = volume;
-        return own == null ? 0 : limit(own, usageOn(replicas));
+        return own == null ? 0 : value.applyAsLong(allocation(own, usage(), replicas));
     }
 
     /** A shard counts once while both its old and its new leader report it. */
-    private Collection<ShardUsage> usageOn(IntPredicate shards) {
+    private List<ShardUsage> usage() {
         Map<Integer, ShardUsage> all = new HashMap<>(led);
-        others.forEach(
-                node ->
-                        node.report()
-                                .shards()
-                                .forEach(each -> all.putIfAbsent(each.shard(), each)));
-        all.keySet().removeIf(shard -> !shards.test(shard));
-        return all.values();
-    }
-
-    private static long limit(Volume disk, Collection<ShardUsage> all) {
-        return disk.limit(
-                all.stream().mapToLong(ShardUsage::bytes).sum(),
-                all.stream().mapToLong(ShardUsage::peakBytes).sum());
-    }
-
-    private static void judge(
-            ShardUsage own, Volume disk, Collection<ShardUsage> all, List<Outlook> outlooks) {
-        long limit = limit(disk, all);
-        for (int i = 0; i < outlooks.size(); i++) {
-            outlooks.set(
-                    i,
-                    outlooks.get(i)
-                            .worst(Outlook.of(own.debts().get(i), withLater(own, i, all), limit)));
+        for (Node node : others) {
+            node.report().shards().forEach(each -> all.putIfAbsent(each.shard(), each));
         }
+        return List.copyOf(all.values());
     }
 
-    /** The sum of a debt and those that are cut back after it. Protected ones all rank alike. */
-    private static Debt withLater(ShardUsage own, int index, Collection<ShardUsage> all) {
-        Debt sum = new Debt(own.debts().get(index).idleSinceMillis(), 0, 0);
-        for (ShardUsage usage : all) {
-            for (int i = 0; i < usage.debts().size(); i++) {
-                Debt debt = usage.debts().get(i);
-                boolean winsTie =
-                        usage.shard() == own.shard() ? i >= index : usage.shard() > own.shard();
-                if (debt.isProtected()
-                        || debt.idleSinceMillis() > sum.idleSinceMillis()
-                        || (debt.idleSinceMillis() == sum.idleSinceMillis() && winsTie)) {
-                    sum = sum.plus(debt);
-                }
-            }
-        }
-        return sum;
+    private static Allocation allocation(Volume disk, List<ShardUsage> all, IntPredicate shards) {
+        return new Allocation(
+                disk, all.stream().filter(each -> shards.test(each.shard())).toList());
+    }
+
+    static long bytes(List<ShardUsage> shards, Predicate<Debt> selected) {
+        return shards.stream()
+                .flatMap(each -> each.debts().stream())
+                .filter(selected)
+                .mapToLong(Debt::bytes)
+                .sum();
     }
 }

@@ -1,33 +1,31 @@
 package io.carillon.budget;
 
-import io.carillon.budget.ShardUsage.Debt;
-
 /**
- * What the budget means for one debt.
+ * What the budget means for a queue, a whole stream, or all protected queues together.
  *
- * @param excessBytes how much of it exceeds the budget
- * @param fill the fraction of the budget that it uses, together with those that are cut back later
- * @param secondsLeft until that fraction reaches 1, at the current growth
+ * @param usedBytes what it holds
+ * @param limitBytes the most that it may hold, given what the others hold
+ * @param secondsLeft until it reaches its limit, at the current growth
  */
-public record Outlook(long excessBytes, double fill, long secondsLeft) {
+public record Outlook(long usedBytes, long limitBytes, long secondsLeft) {
     private static final long YEAR_SECONDS = 365L * 24 * 3_600;
 
-    public static final Outlook SAFE = new Outlook(0, 0, YEAR_SECONDS);
+    static final Outlook SAFE = new Outlook(0, Long.MAX_VALUE, YEAR_SECONDS);
 
-    /** The outlook of a debt, given its sum with those that are cut back later. */
-    static Outlook of(Debt debt, Debt sum, long limitBytes) {
-        long room = limitBytes - sum.bytes();
-        if (room <= 0) {
-            return new Outlook(Math.min(-room, debt.bytes()), 1, 0);
-        }
-        long seconds = sum.growthPerSecond() > 0 ? room / sum.growthPerSecond() : YEAR_SECONDS;
-        return new Outlook(0, (double) sum.bytes() / limitBytes, Math.min(seconds, YEAR_SECONDS));
+    public boolean isExceeded() {
+        return usedBytes > limitBytes;
     }
 
-    Outlook worst(Outlook other) {
-        return new Outlook(
-                Math.max(excessBytes, other.excessBytes),
-                Math.max(fill, other.fill),
-                Math.min(secondsLeft, other.secondsLeft));
+    public double fill() {
+        return (double) usedBytes / Math.max(1, limitBytes);
+    }
+
+    static long secondsToFill(long roomBytes, long growthPerSecond) {
+        if (roomBytes <= 0) {
+            return 0;
+        }
+        return growthPerSecond > 0
+                ? Math.min(roomBytes / growthPerSecond, YEAR_SECONDS)
+                : YEAR_SECONDS;
     }
 }

@@ -3,27 +3,14 @@ package io.carillon.budget;
 import java.util.List;
 
 /**
- * What the queues of one shard have borrowed.
+ * What the queues and streams of one shard use of the budget.
  *
- * @param peakBytes the highest sum of the last minute or two
- * @param debts in the order in which they are cut back
+ * @param peakBytes the highest sum of its debts in the last minute or two
+ * @param sharesBytes the guaranteed shares of the queues that borrow
+ * @param reservedBytes the shard's part of the streams' reservations, used or not
  */
-public record ShardUsage(int shard, long peakBytes, List<Debt> debts) {
-    /** One borrower, or several that have been idle for about as long. */
-    public record Debt(long idleSinceMillis, long bytes, long growthPerSecond) {
-        /** The idle time of protected queues, which sorts them last. */
-        public static final long PROTECTED = Long.MAX_VALUE;
-
-        public boolean isProtected() {
-            return idleSinceMillis == PROTECTED;
-        }
-
-        public Debt plus(Debt other) {
-            return new Debt(
-                    idleSinceMillis, bytes + other.bytes, growthPerSecond + other.growthPerSecond);
-        }
-    }
-
+public record ShardUsage(
+        int shard, long peakBytes, long sharesBytes, long reservedBytes, List<Debt> debts) {
     public long bytes() {
         return debts.stream().mapToLong(Debt::bytes).sum();
     }

@@ -1,49 +1,47 @@
 package io.carillon.budget;
 
 /**
- * The disk of one node.
+ * The disk of one node. Its limits ignore free space, so that other programs, backups and files
+ * that await compaction never cause a deletion.
  *
  * @param budgetBytes what borrowers may use of it
  * @param storeBytes the size of the store's files
- * @param shortBytes how much free space is missing for compaction and bursts
+ * @param ceilingBytes what borrowers may use including their guaranteed shares
+ * @param configured whether the operator chose the budget; a quorum cannot overrule it then
  */
-public record Volume(long budgetBytes, long storeBytes, long shortBytes) {
+public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boolean configured) {
     /** The configured budget that stands for half of the volume. */
     public static final long AUTO = -1;
 
     private static final long HEADROOM_BYTES_MAX = 4L << 30;
 
-    /**
-     * Derives the budget from a measurement.
-     *
-     * @param spareBytes free space above {@code storage.diskFreeMin}; negative below it
-     */
-    public static Volume of(long configured, long totalBytes, long spareBytes, long storeBytes) {
-        long capacity = spareBytes + storeBytes;
-        long wanted = configured == AUTO ? totalBytes / 2 : configured;
-        if (capacity <= 0) {
-            // Even an empty store would reject publishers, so dropping messages gains nothing.
-            return new Volume(wanted, storeBytes, 0);
-        }
-        long headroom = Math.min(capacity / 4, HEADROOM_BYTES_MAX);
-        return new Volume(
-                Math.min(wanted, configured == AUTO ? capacity / 5 * 3 : capacity - headroom),
-                storeBytes,
-                Math.max(0, headroom - spareBytes));
+    /** Derives the limits from {@code storage.queueBudget} and the size of the volume. */
+    public static Volume of(long configured, long totalBytes, long freeBytesMin, long storeBytes) {
+        // A reserve that exceeds half of the volume means to reject messages, not to delete them.
+        long usable = totalBytes - Math.min(freeBytesMin, totalBytes / 2);
+        long ceiling =
+                configured == AUTO
+                        ? usable / 5 * 3
+                        : usable - Math.min(usable / 4, HEADROOM_BYTES_MAX);
+        long budget = Math.min(configured == AUTO ? totalBytes / 2 : configured, ceiling);
+        return new Volume(budget, storeBytes, ceiling, budget == configured);
     }
 
     /**
-     * How much the queues on this volume may borrow. Shared and compressed messages need less space
-     * than they count for, which raises the limit.
+     * How much may be borrowed on this volume. Shares can take at most three quarters of that.
      *
-     * @param peakBytes the most that they have borrowed recently. Space returns late, so a shortage
-     *     is deducted from this peak: deducting it from the current amount would repeat the cut.
+     * @param peakBytes the most that was borrowed recently. The store shrinks long after a cut, so
+     *     comparing it with the current amount would repeat the cut.
      */
-    long limit(long borrowedBytes, long peakBytes) {
-        double density = Math.max(1, (double) borrowedBytes / Math.max(1, storeBytes));
-        long limit = (long) (budgetBytes * density);
-        return shortBytes == 0
-                ? limit
-                : Math.clamp((long) (peakBytes - 2 * density * shortBytes), 0, limit);
+    long limit(long borrowedBytes, long peakBytes, long sharesBytes) {
+        long stored = storeBytes > budgetBytes ? Math.max(peakBytes, borrowedBytes) : borrowedBytes;
+        long limit = stretched(budgetBytes, stored);
+        return Math.clamp(
+                stretched(ceilingBytes, stored + sharesBytes) - sharesBytes, limit / 4, limit);
+    }
+
+    /** Shared and compressed messages need less space than they count for. */
+    private long stretched(long limitBytes, long countedBytes) {
+        return (long) (limitBytes * Math.max(1, (double) countedBytes / Math.max(1, storeBytes)));
     }
 }

@@ -49,6 +49,8 @@ public enum Capability {
     PUBLISH_ATTEMPTS(FeatureLevel.V4),
     /** Older releases would withhold a Sparkplug certificate that has an author. */
     SPARKPLUG_AUTHORS(FeatureLevel.V4),
+    /** Streams that reject when full, and the stored gap of those that the disk budget cut back. */
+    STREAM_RESERVATIONS(FeatureLevel.V4),
     ;
 
     private final int level;

@@ -303,11 +303,23 @@ public enum Metric {
     DISK_BUDGET_BYTES(
             GAUGE,
             "disk.budget.bytes",
-            "What queues with a replica on this node may borrow; above storage.queueBudget if messages are shared or compressed"),
+            "What queues and streams with a replica on this node may use; above storage.queueBudget if messages are shared or compressed"),
     DISK_BUDGET_USED_BYTES(
             GAUGE,
             "disk.budget.used.bytes",
             "What queues with a replica on this node hold beyond their guaranteed shares"),
+    DISK_BUDGET_RESERVED_BYTES(
+            GAUGE,
+            "disk.budget.reserved.bytes",
+            "This node's part of the maxBytes of streams with whenFull: reject"),
+    DISK_BACKUP_BYTES(
+            GAUGE,
+            "disk.backup.bytes",
+            "Space that deleting the backups in node.dataDir would free"),
+    STREAM_DROPPED(
+            COUNTER,
+            "stream.dropped",
+            "Messages that streams lost early because the disk budget ran out"),
     DISK_FREE_MIN_BYTES(
             GAUGE,
             "disk.free.min.bytes",
@@ -315,8 +327,7 @@ public enum Metric {
     DISK_FULL(
             GAUGE,
             "disk.full",
-            "1 while messages cannot be stored because this node or a node with replicas has less free"
-                    + " space than storage.diskFreeMin"),
+            "1 while this node has less free space than storage.diskFreeMin, or a shard lacks a quorum with more"),
 
     CLUSTER_NODES(GAUGE, "cluster.nodes", "Reachable nodes, including this one"),
     CLUSTER_NODES_EXPECTED(

@@ -269,7 +269,18 @@ record AdminApi(
     private List<BindableService> services(
             NodeFanOut nodes, Handlers handlers, ChangeHistory changes) {
         List<BindableService> services = new ArrayList<>();
-        services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time(), changes));
+        services.add(
+                new ConnectorService(
+                        core.connectors(),
+                        bridges,
+                        nodes,
+                        core.time(),
+                        changes,
+                        bytes ->
+                                core.shards()
+                                        .diskSpace()
+                                        .budget()
+                                        .fits(bytes, core.shards().count())));
         services.add(
                 new TokenService(
                         changes.store(),

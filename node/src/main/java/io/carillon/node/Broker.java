@@ -31,6 +31,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.guard.HeapPressure;
 import io.carillon.node.guard.MemoryRelease;
 import io.carillon.node.guard.OverloadGuard;
+import io.carillon.node.telemetry.BackupSpace;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.Canary;
 import io.carillon.node.telemetry.CanaryMetrics;
@@ -179,6 +180,9 @@ public final class Broker implements AutoCloseable {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
             parts.add("space reclaimer", SpaceReclaimer.start(disk));
             StoreMetrics.count(counted, disk);
+            counted.read(
+                    Metric.DISK_BACKUP_BYTES,
+                    new BackupSpace(config.dataDir(), config.backupDir())::bytes);
         }
         if (config.admin().enabled()) {
             counted.read(

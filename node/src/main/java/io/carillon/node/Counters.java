@@ -250,6 +250,7 @@ final class Counters {
                 .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
                 .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum)
                 .read(Metric.WORK_QUEUE_REJECTED, shards.jobsRejected::sum)
+                .read(Metric.STREAM_DROPPED, shards.streamDropped::sum)
                 .read(Metric.QUEUE_RESERVE_USED, shards.reserveUsed::sum)
                 .read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)

@@ -68,7 +68,8 @@ final class DeclaredStreams {
                                 config.filter(),
                                 config.ageMillisMax(),
                                 config.bytesMax(),
-                                config.perTopicMax()));
+                                config.perTopicMax(),
+                                config.reserved()));
             }
         }
         catalog.replace(specs, generations);

@@ -4,7 +4,7 @@ package io.carillon.record;
  * Marks a queue that exceeds its share, so that a new leader finds it without scanning all
  * sessions.
  *
- * @param idleSinceMillis when its client last consumed a message
+ * @param idleSinceMillis since when the queue waits; only 0.2.0 ranks borrowers by it
  */
 public record LoanRow(String clientId, long idleSinceMillis) {
     public byte[] encode() {

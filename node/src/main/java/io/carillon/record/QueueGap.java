@@ -1,7 +1,7 @@
 package io.carillon.record;
 
 /**
- * The messages that a session has lost because the disk budget ran out.
+ * The messages that a session or stream has lost because the disk budget ran out.
  *
  * @param firstMillis when the first was dropped
  * @param lastMillis when the last was dropped
@@ -11,6 +11,16 @@ public record QueueGap(long messages, long firstMillis, long lastMillis) {
 
     public QueueGap plus(long dropped, long nowMillis) {
         return new QueueGap(messages + dropped, messages == 0 ? nowMillis : firstMillis, nowMillis);
+    }
+
+    public QueueGap plus(QueueGap other) {
+        if (messages == 0 || other.messages == 0) {
+            return messages == 0 ? other : this;
+        }
+        return new QueueGap(
+                messages + other.messages,
+                Math.min(firstMillis, other.firstMillis),
+                Math.max(lastMillis, other.lastMillis));
     }
 
     public byte[] encode() {

@@ -93,6 +93,11 @@ public final class Outbox {
         return messages;
     }
 
+    /** The size of those {@link #messages}. */
+    public long bytes() {
+        return bytes;
+    }
+
     /** True if the client gets no more until it has acknowledged a message. */
     public boolean isWindowFull() {
         return sender != null && !sender.hasWindow();

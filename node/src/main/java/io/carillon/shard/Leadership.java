@@ -97,7 +97,7 @@ final class Leadership {
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.streams = new ShardStreams(context, streamClient, deduplication, queueing);
-        this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler, streams);
+        this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler, streams.budget());
         this.retaining = new RetainedStore(context, deduplication);
 
         this.delayed = new DelayedMessages(context, outbox, deduplication);

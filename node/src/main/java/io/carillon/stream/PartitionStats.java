@@ -1,5 +1,7 @@
 package io.carillon.stream;
 
+import io.carillon.record.QueueGap;
+
 /**
  * The size of one partition. The times are 0 while it is empty.
  *
@@ -12,4 +14,5 @@ public record PartitionStats(
         long bytes,
         long oldestMillis,
         long newestMillis,
-        long appended) {}
+        long appended,
+        QueueGap gap) {}

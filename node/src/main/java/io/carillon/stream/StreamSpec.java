@@ -9,9 +9,20 @@ import io.carillon.topic.TopicSets;
  * @param ageMillisMax 0 for no limit
  * @param bytesMax for all partitions together
  * @param perTopicMax how many of each topic's newest messages are kept; 0 for all
+ * @param reserved whether it rejects messages at {@code bytesMax}, and is never trimmed for space
  */
 public record StreamSpec(
-        StreamId id, String filter, long ageMillisMax, long bytesMax, int perTopicMax) {
+        StreamId id,
+        String filter,
+        long ageMillisMax,
+        long bytesMax,
+        int perTopicMax,
+        boolean reserved) {
+
+    public StreamSpec(
+            StreamId id, String filter, long ageMillisMax, long bytesMax, int perTopicMax) {
+        this(id, filter, ageMillisMax, bytesMax, perTopicMax, false);
+    }
 
     public String name() {
         return id.name();

@@ -1,60 +1,145 @@
 package io.carillon.budget;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.carillon.budget.Debt.Kind;
+import io.carillon.bytes.FieldWriter;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterBudgetTest {
+    private static final Debt QUEUE = debt(Kind.QUEUE, 700);
+
     private final DiskBudget budget = new DiskBudget();
 
-    private static ShardUsage usage(int shard, long idleSince, long bytes) {
-        return new ShardUsage(shard, bytes, List.of(new ShardUsage.Debt(idleSince, bytes, 10)));
+    private static Debt debt(Kind kind, long bytes) {
+        return new Debt(kind, 1, 1, bytes, 10);
     }
 
-    /** The other node has the smaller budget, 1,000, and replicas of shards 0 and 1. */
-    private Outlook outlook(ShardUsage own, ShardUsage remote) {
-        BudgetReport report = new BudgetReport(new Volume(1_000, 9_000, 0), List.of(remote));
-        budget.setVolume(new Volume(5_000, 9_000, 0));
-        budget.setCluster(
-                _ -> true,
-                List.of(
-                        new DiskBudget.Node(
-                                BudgetReport.decode(report.encode()), shard -> shard < 2)));
-        return budget.update(own).getFirst();
+    private static ShardUsage usage(int shard, Debt debt) {
+        return new ShardUsage(shard, debt.bytes(), 0, 0, List.of(debt));
+    }
+
+    private static Volume auto(long budgetBytes) {
+        return Volume.of(Volume.AUTO, 2 * budgetBytes, 0, 1 << 20);
+    }
+
+    /** It has replicas of shards 0 and 1. */
+    private static DiskBudget.Node node(Volume volume, ShardUsage... led) {
+        return new DiskBudget.Node(
+                BudgetReport.decode(new BudgetReport(volume, List.of(led)).encode()),
+                shard -> shard < 2);
+    }
+
+    /** This node has a budget of 1,000, and each shard has three replicas. */
+    private ShardBudget limits(ShardUsage own, DiskBudget.Node... others) {
+        budget.setVolume(auto(1_000));
+        budget.setCluster(_ -> true, _ -> 3, List.of(others));
+        return budget.update(own);
+    }
+
+    private long queueLimit(DiskBudget.Node... others) {
+        return limits(usage(0, QUEUE), others).ofQueue(QUEUE).limitBytes();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QUEUE, 1, 100, 900",
+        "QUEUE, 1, 9000, 500",
+        "QUEUE, 4, 400, 600",
+        "QUEUE, 4, 9000, 200",
+        "STREAM, 1, 9000, 500",
+        "PROTECTED_QUEUE, 1, 400, 600",
+        "PROTECTED_QUEUE, 9, 9000, 500",
+        "RESERVED_STREAM, 1, 700, 300",
+        "RESERVED_STREAM, 1, 9000, 250"
+    })
+    void othersCannotTakeAQueuesPart(Kind kind, int count, long bytes, long limit) {
+        assertEquals(
+                limit, queueLimit(node(auto(1_000), usage(1, new Debt(kind, 1, count, bytes, 0)))));
     }
 
     @Test
-    void theSmallestReplicaDecidesAndTheLongestIdlePays() {
-        assertEquals(500, outlook(usage(0, 1, 700), usage(1, 2, 800)).excessBytes());
-        assertEquals(new Outlook(0, 0.7, 30), outlook(usage(0, 3, 700), usage(1, 2, 800)));
+    void aSmallVolumeDecidesOnlyInAQuorumOrWithAConfiguredBudget() {
+        assertEquals(1_000, queueLimit(node(auto(100)), node(auto(5_000))));
+        assertEquals(1_000, queueLimit(node(auto(100))));
+        assertEquals(200, queueLimit(node(auto(100)), node(auto(200))));
+        assertEquals(100, queueLimit(node(Volume.of(100, 9_000, 0, 1 << 20)), node(auto(5_000))));
     }
 
     @Test
     void aVolumeWithoutAReplicaDoesNotCount() {
-        assertEquals(0, outlook(usage(2, 1, 4_000), usage(1, 2, 800)).excessBytes());
+        assertFalse(
+                limits(usage(2, QUEUE), node(auto(1)), node(auto(1))).ofQueue(QUEUE).isExceeded());
     }
 
     @Test
     void theReportOfAFormerLeaderDoesNotCount() {
-        assertEquals(0, outlook(usage(0, 1, 700), usage(0, 2, 700)).excessBytes());
+        assertEquals(1_000, queueLimit(node(auto(1_000), usage(0, QUEUE))));
     }
 
     @Test
-    void theBudgetFollowsTheSpaceThatTheStoreCanUse() {
-        assertEquals(new Volume(500, 0, 0), Volume.of(Volume.AUTO, 1_000, 940, 0));
-        assertEquals(new Volume(500, 800, 95), Volume.of(Volume.AUTO, 1_000, 140, 800));
-        assertEquals(new Volume(60, 20, 0), Volume.of(Volume.AUTO, 1_000, 80, 20));
-        assertEquals(new Volume(750, 0, 0), Volume.of(5_000, 1_000, 1_000, 0));
+    void aStreamCountsAsAWhole() {
+        Debt part = debt(Kind.STREAM, 700);
+        assertEquals(
+                new Outlook(1_400, 1_000, 0),
+                limits(usage(0, part), node(auto(1_000), usage(1, part))).ofStream(1));
+        assertEquals(700, budget.remoteStreamBytes(1));
     }
 
     @Test
-    void nothingIsCutForAShortageThatAnEmptyStoreWouldNotEnd() {
-        assertEquals(500, Volume.of(Volume.AUTO, 1_000, -50, 20).limit(10, 10));
+    void anUnusedReservationLimitsOnlyProtectedQueues() {
+        DiskBudget.Node reserving = node(auto(1_000), new ShardUsage(1, 0, 0, 600, List.of()));
+        assertEquals(1_000, queueLimit(reserving));
+        assertEquals(
+                400,
+                limits(usage(0, debt(Kind.PROTECTED_QUEUE, 1)), reserving)
+                        .ofProtectedQueues()
+                        .limitBytes());
+        assertEquals(600, budget.reservedBytes());
     }
 
     @Test
-    void sharedPayloadsCountOnce() {
-        assertEquals(50_000, new Volume(500, 100, 0).limit(10_000, 10_000));
+    void reportsBeginInTheFormatOfTheLastReleaseWhoseVolumesAreIgnored() {
+        byte[] old =
+                new FieldWriter(64)
+                        .putNumber(50)
+                        .putNumber(1 << 20)
+                        .putNumber(0)
+                        .putNumber(1)
+                        .putNumber(1)
+                        .putNumber(80)
+                        .putNumber(1)
+                        .putLong(Long.MAX_VALUE)
+                        .putNumber(80)
+                        .putLong(10)
+                        .toBytes();
+        assertArrayEquals(
+                old,
+                Arrays.copyOf(
+                        node(auto(50), usage(1, debt(Kind.STREAM, 80))).report().encode(),
+                        old.length));
+        DiskBudget.Node node = new DiskBudget.Node(BudgetReport.decode(old), _ -> true);
+        assertEquals(920, queueLimit(node, node));
+    }
+
+    @Test
+    void theBudgetAndTheBorrowersSharesFitTheVolume() {
+        assertEquals(750, Volume.of(5_000, 1_000, 0, 0).budgetBytes());
+        assertEquals(1_000, auto(1_000).limit(900, 900, 200));
+        assertEquals(700, auto(1_000).limit(900, 900, 500));
+        assertEquals(250, auto(1_000).limit(900, 900, 5_000));
+    }
+
+    @Test
+    void sharedPayloadsCountOnceAndAreCutOnce() {
+        assertEquals(50_000, Volume.of(500, 1_000, 0, 100).limit(10_000, 10_000, 0));
+        assertEquals(8_000, Volume.of(500, 1_000, 0, 625).limit(10_000, 10_000, 0));
+        assertEquals(8_000, Volume.of(500, 1_000, 0, 625).limit(8_000, 10_000, 0));
     }
 }

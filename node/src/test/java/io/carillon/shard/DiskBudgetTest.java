@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.budget.Volume;
-import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.QueueLimits;
@@ -14,7 +13,6 @@ import io.carillon.session.QueueLimits.Overflow;
 import io.carillon.shard.TestNode.TestReceipt;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
-import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSettings;
@@ -54,7 +52,7 @@ class DiskBudgetTest {
     }
 
     static TestNode withDisk(TestNode node) {
-        node.shards.diskSpace().budget().setVolume(new Volume(5_000, 1 << 20, 0));
+        node.shards.diskSpace().budget().setVolume(Volume.of(5_000, 1L << 40, 0, 1 << 20));
         return node;
     }
 
@@ -142,16 +140,19 @@ class DiskBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "4, 0", "1, 100", "4, 100"})
-    void theLongestIdleIsCutBackFirstAndKeepsItsShare(int shards, int offlineInHeap) {
+    void theLargestAreCutBackToACommonSize(int shards, int offlineInHeap) {
         node = withDisk(TestNode.start(shards, TestNode.evicting(SETTINGS, offlineInHeap)));
+        offline("small", "c");
+        publish("c", 0, 20);
         offline("laptop", "a");
         offline("backend", "b");
         assertEquals(100, publish("a", 0, 100));
         node = withDisk(node.crash());
         assertEquals(65, publish("b", 0, 65));
         node = withDisk(node.crash());
-        assertEquals(range(90, 100), drain("laptop"));
-        assertEquals(range(5, 65), drain("backend"));
+        assertEquals(range(70, 100), drain("laptop"));
+        assertEquals(range(35, 65), drain("backend"));
+        assertEquals(range(0, 20), drain("small"));
     }
 
     @Test
@@ -159,10 +160,10 @@ class DiskBudgetTest {
         connect("stuck").subscribe("a", AT_LEAST_ONCE);
         publish("a", 0, 50);
         offline("backend", "b");
-        publish("b", 0, 40);
-        assertEquals(range(0, 40), drain("backend"));
+        publish("b", 0, 30);
+        assertEquals(range(0, 30), drain("backend"));
         assertEquals(
-                Stream.concat(range(0, 4).stream(), range(24, 50).stream()).toList(),
+                Stream.concat(range(0, 4).stream(), range(14, 50).stream()).toList(),
                 drain("stuck"));
     }
 
@@ -172,32 +173,23 @@ class DiskBudgetTest {
         range(0, 12).forEach(i -> offline("d" + i, "a"));
         assertEquals(15, publish("a", 0, 15));
         assertEquals(0, node.metrics.sessionLoads.sum());
-        range(0, 12).forEach(i -> assertEquals(range(i < 2 ? 5 : 0, 15), drain("d" + i)));
+        range(0, 12).forEach(i -> assertEquals(range(1, 15), drain("d" + i)));
     }
 
     @Test
-    void aShortageIsCutOnceWhileTheSpaceReturns() {
-        offline("laptop", "a");
-        publish("a", 0, 50);
-        node.shards.diskSpace().budget().setVolume(new Volume(5_000, 1 << 20, 500));
-        node.advanceSeconds(50);
-        assertEquals(range(10, 50), drain("laptop"));
-    }
-
-    @Test
-    void aProtectedQueueDisplacesOthersThenSlowsThenRejects() {
+    void aProtectedQueueGetsHalfThenSlowsThenRejects() {
         offline("protected", "a");
         offline("laptop", "b");
         publish("b", 0, 60);
-        assertEquals(59, publish("a", 0, 59));
-        TestReceipt slowed = send("a", 59);
+        assertEquals(34, publish("a", 0, 34));
+        TestReceipt slowed = send("a", 34);
         assertNull(slowed.outcome());
         node.advanceSeconds(6);
         assertEquals(ReasonCode.SUCCESS, slowed.outcome());
-        assertEquals(ReasonCode.SERVER_BUSY, send("a", 60).outcome());
+        assertEquals(ReasonCode.SERVER_BUSY, send("a", 35).outcome());
         assertEquals(10, publish("b", 60, 70));
-        assertEquals(range(0, 60), drain("protected"));
-        assertEquals(range(60, 70), drain("laptop"));
+        assertEquals(range(0, 35), drain("protected"));
+        assertEquals(range(35, 70), drain("laptop"));
     }
 
     @ParameterizedTest
@@ -265,31 +257,6 @@ class DiskBudgetTest {
         int reads = store[0].reads(Spaces.QUEUES);
         node.advanceSeconds(20);
         assertEquals(reads, store[0].reads(Spaces.QUEUES));
-    }
-
-    @Test
-    void expiryOfWithheldMessagesIsNotConsumption() {
-        node = withDisk(TestNode.start(1, SETTINGS));
-        RestrictedClient revoked = new RestrictedClient(node, "x");
-        revoked.denied = "x";
-        Message plain = TestNode.message("x", "expires");
-        long expiry = node.clock.millis() + 60_000;
-        node.publish(
-                new Publication(
-                        new Message(plain.topic(), plain.payload(), plain.properties(), expiry),
-                        AT_LEAST_ONCE,
-                        false,
-                        "sender"));
-        publish("x", 0, 50);
-        assertEquals(List.of(), revoked.drain());
-        node.advanceSeconds(5);
-        offline("backend", "b");
-        node.advanceSeconds(60);
-        assertEquals(50, revoked.queue().withheld());
-
-        publish("b", 0, 40);
-        assertEquals(range(0, 40), drain("backend"));
-        assertEquals(30, revoked.queue().withheld());
     }
 
     @Test

@@ -147,7 +147,7 @@ class ReshardTest {
         }
         node.advanceSeconds(3);
         reshard();
-        node.shards.diskSpace().budget().setVolume(new Volume(0, 1 << 20, 0));
+        node.shards.diskSpace().budget().setVolume(Volume.of(0, 1L << 40, 0, 1 << 20));
         node.advanceSeconds(3);
 
         var state =

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.admin.stream.StreamSize;
 import io.carillon.budget.DiskBudget;
 import io.carillon.budget.Volume;
 import io.carillon.loop.GuardedClock;
@@ -255,7 +256,7 @@ class StreamStorageTest {
     @Test
     void historyCountsAgainstTheDiskBudget() {
         DiskBudget budget = stream.node.shards.diskSpace().budget();
-        budget.setVolume(new Volume(100_000, 1 << 30, 0));
+        budget.setVolume(Volume.of(100_000, 1L << 40, 0, 1 << 30));
         burst(1_000, 50);
         stream.node.advanceSeconds(2);
         assertEquals(stream.bytes(), budget.borrowedBytes());
@@ -263,6 +264,53 @@ class StreamStorageTest {
         burst(4_000, 50);
         stream.node.advanceSeconds(30);
         assertEquals(99_000, stream.bytes(), 1_000);
+    }
+
+    @Test
+    void onlyTheLargestStreamIsCutBackAndItsGapIsStored() {
+        StreamId audit = new StreamId("audit", 0, 4);
+        stream.catalog.replace(
+                List.of(stream.catalog.find("s"), new StreamSpec(audit, "audit/#", 0, 1 << 20, 0)),
+                Map.of());
+        stream.node.shards.diskSpace().budget().setVolume(Volume.of(100_000, 1L << 40, 0, 1 << 30));
+        for (int i = 0; i < 100; i++) {
+            stream.publish("audit/" + i, "x");
+        }
+        burst(4_000, 50);
+        stream.node.advanceSeconds(5);
+        long dropped = stream.node.metrics.streamDropped.sum();
+        stream.node = stream.node.crash();
+        stream.node.advanceSeconds(1);
+
+        Map<StreamId, StreamSize> sizes = StreamSize.ledHere(stream.catalog);
+        assertEquals(100, sizes.get(audit).messages());
+        assertEquals(99_500, stream.bytes(), 500);
+        assertEquals(4_000 - dropped, sizes.get(TestStream.ID).messages());
+        assertEquals(dropped, sizes.get(TestStream.ID).gap().messages());
+    }
+
+    @Test
+    void aReservedStreamRejectsInsteadOfDeleting() {
+        stream.catalog.replace(
+                List.of(new StreamSpec(TestStream.ID, "dev/#", 60_000, 50_000, 0, true)), Map.of());
+        DiskBudget budget = stream.node.shards.diskSpace().budget();
+        budget.setVolume(Volume.of(10_000, 1L << 40, 0, 1 << 30));
+        List<TestNode.TestReceipt> receipts =
+                IntStream.range(0, 1_000)
+                        .mapToObj(
+                                i ->
+                                        stream.node.publish(
+                                                "dev/" + i, "x".repeat(200), QoS.AT_LEAST_ONCE))
+                        .toList();
+        stream.node.advanceSeconds(10);
+        assertEquals(50_000, stream.bytes(), 2_500);
+        assertEquals(50_000, budget.reservedBytes(), 10);
+        assertEquals(
+                receipts.stream().filter(each -> !each.outcome().isError()).count(),
+                stream.read("#").size());
+
+        stream.node.advanceSeconds(60);
+        stream.publish("dev/1", "x".repeat(200));
     }
 
     @Test

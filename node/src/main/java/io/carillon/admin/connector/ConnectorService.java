@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /** The gRPC service for the definitions of sinks, bridges, work queues and streams. */
 public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServiceImplBase {
@@ -57,12 +58,13 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
             Bridges running,
             NodeFanOut nodes,
             InstantSource clock,
-            ChangeHistory history) {
+            ChangeHistory history,
+            LongPredicate fitsBudget) {
         this.store = history.store();
         this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes);
         this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes);
         this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes);
-        this.streams = new DefinitionEditor<>(connectors.streams(), store, nodes);
+        this.streams = new DefinitionEditor<>(connectors.streams(), store, nodes, fitsBudget);
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;

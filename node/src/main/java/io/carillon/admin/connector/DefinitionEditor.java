@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, validates and commits the definitions of one kind. Calls block. */
@@ -47,8 +48,18 @@ final class DefinitionEditor<C> {
     private final ConfigTrees trees;
     private final MetadataStore store;
     private final NodeFanOut nodes;
+    private final LongPredicate fitsBudget;
 
     DefinitionEditor(Definitions<C> definitions, MetadataStore store, NodeFanOut nodes) {
+        this(definitions, store, nodes, _ -> true);
+    }
+
+    DefinitionEditor(
+            Definitions<C> definitions,
+            MetadataStore store,
+            NodeFanOut nodes,
+            LongPredicate fitsBudget) {
+        this.fitsBudget = fitsBudget;
         this.definitions = definitions;
         this.kind = definitions.kind();
         this.trees = new ConfigTrees(kind);
@@ -107,6 +118,9 @@ final class DefinitionEditor<C> {
             if (WorkQueueConfig.isPolicyKey(name, kind.prefix(name) + key)) {
                 MetadataCalls.require(
                         store.features(), Capability.WORK_QUEUE_POLICIES, "a work queue's " + key);
+            } else if (isStream() && key.equals("whenFull")) {
+                MetadataCalls.require(
+                        store.features(), Capability.STREAM_RESERVATIONS, "a stream's " + key);
             }
         }
 
@@ -129,6 +143,15 @@ final class DefinitionEditor<C> {
                     change.getWarnings(0)
                             + (isStream() ? "; keep its retention" : "; let it drain")
                             + ", or update it without --keep-backlog");
+        }
+        if (next.config() instanceof StreamConfig stream && !changed.isEmpty()) {
+            change.addAllWarnings(
+                    StreamGuards.checkReservation(
+                            stream,
+                            definitions.all().values().stream()
+                                    .map(each -> (StreamConfig) each.config())
+                                    .toList(),
+                            fitsBudget));
         }
         long revision = revision(row);
         boolean commits = !request.getDryRun() && !changed.isEmpty();

@@ -6,6 +6,7 @@ import io.carillon.api.between.ConnectorQueues;
 import io.carillon.config.node.StreamConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class StreamGuards {
                 List.of(
                         new Limit(
                                 "maxAge", StreamConfig::ageMillisMax, stored.getOldestAgeMillis()),
-                        new Limit("maxBytes", StreamConfig::bytesMax, stored.getBytes()),
+                        new Limit("maxBytes", StreamGuards::trimmedAt, stored.getBytes()),
                         new Limit(
                                 "maxMessagesPerTopic",
                                 StreamGuards::perTopic,
@@ -48,6 +49,24 @@ final class StreamGuards {
             }
         }
         return warnings;
+    }
+
+    static List<String> checkReservation(
+            StreamConfig after, List<StreamConfig> existing, LongPredicate fitsBudget) {
+        long bytes =
+                after.bytesMax()
+                        + existing.stream()
+                                .filter(
+                                        each ->
+                                                each.reserved()
+                                                        && !each.name().equals(after.name()))
+                                .mapToLong(StreamConfig::bytesMax)
+                                .sum();
+        return !after.reserved() || fitsBudget.test(bytes)
+                ? List.of()
+                : List.of(
+                        "streams reserve %d MiB, which exceeds the disk budget; lower maxBytes, enlarge the disks or raise storage.queueBudget"
+                                .formatted(Math.ceilDiv(bytes, 1 << 20)));
     }
 
     static void requireEmpty(String name, ConnectorQueues stored) throws Refused {
@@ -66,6 +85,10 @@ final class StreamGuards {
     }
 
     private record Limit(String key, ToLongFunction<StreamConfig> value, long used) {}
+
+    private static long trimmedAt(StreamConfig config) {
+        return config.reserved() ? Long.MAX_VALUE : config.bytesMax();
+    }
 
     private static long perTopic(StreamConfig config) {
         return config.perTopicMax() == 0 ? Long.MAX_VALUE : config.perTopicMax();

@@ -5,6 +5,7 @@ import static io.carillon.admin.health.WarningRule.critical;
 import static io.carillon.admin.health.WarningRule.warning;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
 
 import java.util.List;
 
@@ -77,6 +78,20 @@ final class ResourceWarnings {
                         metric("carillon_queue_budget_left_seconds", "client").below(12 * 3_600),
                         "The queue of {subject} exhausts its disk budget within 12 hours.",
                         "Bring the consumer back, delete its session, or raise storage.queueBudget."),
+                warning(
+                        "CarillonStreamCutBack",
+                        metric("carillon_stream_dropped_total").increase(ofMinutes(10)).above(0),
+                        "Streams lost {value} messages early because the disk budget ran out.",
+                        "Find them with carillonctl stream list -o wide; lower their maxBytes, or raise storage.queueBudget."),
+                warning(
+                        "CarillonDiskOvercommitted",
+                        metric("carillon_disk_budget_reserved_bytes")
+                                .join(
+                                        metric("carillon_disk_budget_bytes"),
+                                        (reserved, budget) -> reserved - budget)
+                                .above(0),
+                        "Streams reserve more than the disk budget, so they can fill the disk.",
+                        "Lower the maxBytes of streams with whenFull: reject, enlarge the disk, or raise storage.queueBudget."),
                 warning(
                         "CarillonFilesShort",
                         metric("process_files_open_files")

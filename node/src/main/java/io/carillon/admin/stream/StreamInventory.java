@@ -9,6 +9,7 @@ import io.carillon.api.between.StreamSizes;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.ListStreamsRequest;
 import io.carillon.api.v1.StreamInfo;
+import io.carillon.record.QueueGap;
 import io.carillon.shard.Shards;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
@@ -41,7 +42,10 @@ record StreamInventory(
                                         .setMessages(size.messages())
                                         .setBytes(size.bytes())
                                         .setOldestMillis(size.oldestMillis())
-                                        .setNewestMillis(size.newestMillis()));
+                                        .setNewestMillis(size.newestMillis())
+                                        .setGapMessages(size.gap().messages())
+                                        .setGapFirstMillis(size.gap().firstMillis())
+                                        .setGapLastMillis(size.gap().lastMillis()));
         return all.build();
     }
 
@@ -67,7 +71,11 @@ record StreamInventory(
                                 each.getBytes(),
                                 each.getOldestMillis(),
                                 each.getNewestMillis(),
-                                0),
+                                0,
+                                new QueueGap(
+                                        each.getGapMessages(),
+                                        each.getGapFirstMillis(),
+                                        each.getGapLastMillis())),
                         StreamSize::plus);
             }
         }
@@ -90,6 +98,7 @@ record StreamInventory(
                 .setFilter(spec.filter())
                 .setMaxAge(Durations.fromMillis(spec.ageMillisMax()))
                 .setMaxBytes(spec.bytesMax())
+                .setReserved(spec.reserved())
                 .setMaxMessagesPerTopic(spec.perTopicMax())
                 .build();
     }
@@ -111,6 +120,12 @@ record StreamInventory(
                         .setUnavailablePartitions((int) unavailable)
                         .setMessages(size.messages())
                         .setBytes(size.bytes());
+        if (size.gap().messages() > 0) {
+            info.getGapBuilder()
+                    .setMessages(size.gap().messages())
+                    .setFirstTime(AdminViews.time(size.gap().firstMillis()))
+                    .setLastTime(AdminViews.time(size.gap().lastMillis()));
+        }
         return size.messages() == 0
                 ? info
                 : info.setOldest(AdminViews.time(size.oldestMillis()))

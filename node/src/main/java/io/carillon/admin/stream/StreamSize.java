@@ -1,5 +1,6 @@
 package io.carillon.admin.stream;
 
+import io.carillon.record.QueueGap;
 import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
@@ -13,8 +14,13 @@ import java.util.Map;
  * @param appended all messages that they ever stored
  */
 public record StreamSize(
-        long messages, long bytes, long oldestMillis, long newestMillis, long appended) {
-    public static final StreamSize EMPTY = new StreamSize(0, 0, 0, 0, 0);
+        long messages,
+        long bytes,
+        long oldestMillis,
+        long newestMillis,
+        long appended,
+        QueueGap gap) {
+    public static final StreamSize EMPTY = new StreamSize(0, 0, 0, 0, 0, QueueGap.NONE);
 
     /** Of the partitions that this node leads, also of streams that have lost their definition. */
     public static Map<StreamId, StreamSize> ledHere(StreamCatalog catalog) {
@@ -29,7 +35,8 @@ public record StreamSize(
                                 each.bytes(),
                                 each.oldestMillis(),
                                 each.newestMillis(),
-                                each.appended()),
+                                each.appended(),
+                                each.gap()),
                         StreamSize::plus);
             }
         }
@@ -44,7 +51,8 @@ public record StreamSize(
                 bytes + other.bytes,
                 otherIsOlder ? other.oldestMillis : oldestMillis,
                 Math.max(newestMillis, other.newestMillis),
-                appended + other.appended);
+                appended + other.appended,
+                gap.plus(other.gap));
     }
 
     public long oldestAgeMillis(InstantSource clock) {

@@ -45,7 +45,7 @@ public final class StorageKeys {
                     "storage.queueBudget",
                     Units.orWord("auto", Volume.AUTO, Units.bytes("0", "1024TiB")),
                     "auto",
-                    "Disk space that queues without a configured limit may borrow together; auto is about half of the volume. In a cluster, the smallest replica decides");
+                    "Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume. In a cluster, the smallest configured size decides");
 
     public static final Key<Path> BACKUP_DIR =
             KEYS.optional(

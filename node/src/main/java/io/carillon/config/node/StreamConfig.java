@@ -15,6 +15,7 @@ import java.util.TreeMap;
  *
  * @param bytesMax of all partitions together
  * @param perTopicMax 0 for no limit
+ * @param reserved whether {@code whenFull} is {@code reject}
  */
 public record StreamConfig(
         String name,
@@ -22,8 +23,15 @@ public record StreamConfig(
         int partitions,
         long ageMillisMax,
         long bytesMax,
-        int perTopicMax) {
+        int perTopicMax,
+        boolean reserved) {
     public static final int PARTITIONS_MAX = 256;
+
+    /** What a stream does when it has no space for a message. */
+    public enum WhenFull {
+        DROP_OLDEST,
+        REJECT
+    }
 
     private static final KeyGroup KEYS = new KeyGroup();
     private static final Key<String> FILTER =
@@ -43,7 +51,13 @@ public record StreamConfig(
                     "streams.*.maxBytes",
                     Units.bytes("1KiB", "1024TiB"),
                     "1GiB",
-                    "Size of the stream, without replicas, above which its oldest messages are deleted");
+                    "Size of the stream, without replicas, at which whenFull applies");
+    private static final Key<WhenFull> WHEN_FULL =
+            KEYS.of(
+                    "streams.*.whenFull",
+                    Types.choice(WhenFull.class),
+                    "drop-oldest",
+                    "Overflow policy: drop-oldest, or reject (reserves maxBytes of the disk budget; publishers get an error when it is used up)");
     private static final Key<Integer> PER_TOPIC =
             KEYS.of(
                     "streams.*.maxMessagesPerTopic",
@@ -75,7 +89,8 @@ public record StreamConfig(
                 + " maxBytes="
                 + BYTES.type().format(bytesMax)
                 + " maxMessagesPerTopic="
-                + perTopicMax;
+                + perTopicMax
+                + (reserved ? " whenFull=reject" : "");
     }
 
     public static Map<String, StreamConfig> from(Values values, Problems problems) {
@@ -105,6 +120,7 @@ public record StreamConfig(
                 values.find(PARTITIONS, PARTITIONS.path(name)).orElseThrow(),
                 values.find(AGE, AGE.path(name)).orElseThrow(),
                 values.find(BYTES, BYTES.path(name)).orElseThrow(),
-                values.find(PER_TOPIC, PER_TOPIC.path(name)).orElseThrow());
+                values.find(PER_TOPIC, PER_TOPIC.path(name)).orElseThrow(),
+                values.find(WHEN_FULL, WHEN_FULL.path(name)).orElseThrow() == WhenFull.REJECT);
     }
 }

@@ -56,7 +56,7 @@ public final class DiskGuard implements AutoCloseable {
         this.storeBytes = storeBytes;
         this.shards = shards;
         this.readiness = readiness;
-        measureBudget(disk.freeBytes()); // before the first message arrives
+        measureBudget(); // before the first message arrives
         this.timer = environment.startTimer("disk-guard");
         this.checks =
                 timer.scheduleWithFixedDelay(
@@ -108,7 +108,7 @@ public final class DiskGuard implements AutoCloseable {
         }
     }
 
-    private void measureBudget(long free) {
+    private void measureBudget() {
         try {
             shards.diskSpace()
                     .budget()
@@ -116,7 +116,7 @@ public final class DiskGuard implements AutoCloseable {
                             Volume.of(
                                     budgetBytes,
                                     disk.totalBytes(),
-                                    free - freeBytesMin,
+                                    freeBytesMin,
                                     storeBytes.getAsLong()));
         } catch (IOException | StorageException e) {
             LOG.warn(
@@ -133,7 +133,7 @@ public final class DiskGuard implements AutoCloseable {
             LOG.warn("the free space of the disk is unknown: {}", e.toString());
             return;
         }
-        measureBudget(free);
+        measureBudget();
         boolean nowLow = free < freeBytesMin;
         boolean changed = nowLow != low;
         low = nowLow;

@@ -33,7 +33,7 @@ public final class StoreMetrics {
                 .with(
                         Metric.Kind.GAUGE,
                         "queue.borrowed.bytes",
-                        "What a queue holds beyond its guaranteed share; for the 8 longest idle borrowers of each shard",
+                        "What a queue holds beyond its guaranteed share; for the 8 largest borrowers of each shard",
                         DiskBudget.Borrower::bytes)
                 .with(
                         Metric.Kind.GAUGE,
@@ -61,6 +61,7 @@ public final class StoreMetrics {
                 .read(Metric.DISK_FREE_MIN_BYTES, disk::freeBytesMin)
                 .read(Metric.DISK_BUDGET_BYTES, budget::limitBytes)
                 .read(Metric.DISK_BUDGET_USED_BYTES, budget::borrowedBytes)
+                .read(Metric.DISK_BUDGET_RESERVED_BYTES, budget::reservedBytes)
                 .read(Metric.DISK_FULL, () -> shards.fullDisk() == null ? 0 : 1);
     }
 }

@@ -22,6 +22,7 @@ public final class ShardMetrics {
     public final LongAdder droppedSlowReader = new LongAdder();
     public final LongAdder jobsRejected = new LongAdder();
     public final LongAdder readersOvertaken = new LongAdder();
+    public final LongAdder streamDropped = new LongAdder();
     public final LongAdder reserveUsed = new LongAdder();
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();

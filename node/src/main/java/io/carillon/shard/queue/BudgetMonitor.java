@@ -1,9 +1,10 @@
 package io.carillon.shard.queue;
 
+import io.carillon.budget.Debt;
 import io.carillon.budget.DiskBudget;
 import io.carillon.budget.Outlook;
+import io.carillon.budget.ShardBudget;
 import io.carillon.budget.ShardUsage;
-import io.carillon.budget.ShardUsage.Debt;
 import io.carillon.record.EvictedRow;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
@@ -26,9 +27,7 @@ public final class BudgetMonitor {
     /** The store returns freed space within this time. */
     private static final long PEAK_MILLIS = 60_000;
 
-    /**
-     * So many are reported one by one. The others are grouped by idle time, to within an eighth.
-     */
+    /** So many are reported one by one. The others are grouped by size, to within a sixteenth. */
     private static final int FIRST_IN_LINE = 8;
 
     private final ShardContext shard;
@@ -43,13 +42,17 @@ public final class BudgetMonitor {
     private long peakBytes;
     private long previousPeakBytes;
 
-    /** The streams of a shard. They rank with protected queues, but yield their oldest messages. */
+    /** The streams of a shard. */
     public interface History {
-        long bytes();
+        /** One for each stream that has messages here. */
+        List<Debt> debts();
 
-        /** Sets how much to drop in the next second. */
-        void cutBack(long bytes);
+        long reservedBytes();
+
+        void cutBack(ShardBudget limits);
     }
+
+    private record Sample(Loan loan, Debt debt) {}
 
     public BudgetMonitor(
             ShardContext shard, EvictedSessions evicted, SendScheduler scheduler, History history) {
@@ -63,7 +66,11 @@ public final class BudgetMonitor {
     /** Called about once a second. Rounds are more frequent while there are loans. */
     public void tick() {
         int loans = shard.loans().all().size();
-        if (!scheduled && (loans > 0 || peakBytes + previousPeakBytes > 0 || history.bytes() > 0)) {
+        if (!scheduled
+                && (loans > 0
+                        || peakBytes + previousPeakBytes > 0
+                        || history.reservedBytes() > 0
+                        || !history.debts().isEmpty())) {
             scheduled = true;
             sampledMillis = shard.now();
             shard.schedule(INTERVAL_MILLIS + loans / LOANS_PER_EXTRA_MILLI, this::round);
@@ -77,36 +84,31 @@ public final class BudgetMonitor {
 
     private void round() {
         scheduled = false;
-        if (shard.journal().isOpen()) {
-            measure();
-            List<Loan> line =
-                    shard.loans().all().stream()
-                            .sorted(Comparator.comparingLong(Loan::rank))
-                            .toList();
-            List<Debt> debts = debts(line);
-            List<Debt> all = new ArrayList<>(debts);
-            long historyBytes = history.bytes();
-            if (historyBytes > 0) {
-                all.add(new Debt(Debt.PROTECTED, historyBytes, 0));
-            }
-            long peak = peak(all.stream().mapToLong(Debt::bytes).sum());
-            List<Outlook> outlooks = budget.update(new ShardUsage(shard.number(), peak, all));
-            apply(line, debts, outlooks);
-            if (historyBytes > 0) {
-                // Every shard sees the whole excess, and the others' cuts only later.
-                double share = 0.5 * historyBytes / Math.max(historyBytes, budget.borrowedBytes());
-                history.cutBack((long) Math.ceil(share * outlooks.getLast().excessBytes()));
-            }
-            if (peak == 0) {
-                forget();
-            }
-            tick();
+        if (!shard.journal().isOpen()) {
+            return;
         }
+        measure();
+        List<Sample> line = sample();
+        List<Debt> debts = debts(line);
+        debts.addAll(history.debts());
+        ShardUsage usage =
+                new ShardUsage(
+                        shard.number(),
+                        peak(debts.stream().mapToLong(Debt::bytes).sum()),
+                        line.stream().mapToLong(each -> each.loan().shareBytes()).sum(),
+                        history.reservedBytes(),
+                        debts);
+        ShardBudget limits = budget.update(usage);
+        apply(line, limits);
+        history.cutBack(limits);
+        if (usage.peakBytes() + usage.reservedBytes() == 0) {
+            forget();
+        }
+        tick();
     }
 
     /** Queues that need a read take turns. */
     private void measure() {
-        long now = shard.now();
         int index = 0;
         for (Loan loan : shard.loans().all()) {
             boolean mayRead = index >= nextRead && index < nextRead + READS_PER_ROUND;
@@ -120,7 +122,7 @@ public final class BudgetMonitor {
             } else if (session.row().session() != loan.session) {
                 loan.cancel();
             } else if (mayRead || session.outbox().isLoaded()) {
-                loan.observe(session.outbox(), now);
+                loan.observe(session.outbox());
             }
         }
         nextRead = nextRead + READS_PER_ROUND < index ? nextRead + READS_PER_ROUND : 0;
@@ -139,22 +141,29 @@ public final class BudgetMonitor {
         }
     }
 
-    private List<Debt> debts(List<Loan> line) {
-        long now = shard.now();
+    /** The largest first, and protected queues last. */
+    private List<Sample> sample() {
+        long millis = Math.max(0, shard.now() - sampledMillis);
+        return shard.loans().all().stream()
+                .sorted(
+                        Comparator.comparing(Loan::isProtected)
+                                .thenComparingLong(loan -> -loan.bytes()))
+                .map(loan -> new Sample(loan, loan.sample(millis)))
+                .toList();
+    }
+
+    private static List<Debt> debts(List<Sample> line) {
         List<Debt> debts = new ArrayList<>();
-        for (Loan loan : line) {
-            Debt debt = loan.sample(Math.max(0, now - sampledMillis));
-            boolean joins = debts.size() > FIRST_IN_LINE && isAlike(debts.getLast(), debt, now);
-            debts.add(joins ? debts.removeLast().plus(debt) : debt);
+        for (Sample next : line) {
+            boolean joins = debts.size() > FIRST_IN_LINE && isAlike(debts.getLast(), next.debt());
+            debts.add(joins ? debts.removeLast().plus(next.debt()) : next.debt());
         }
         return debts;
     }
 
-    private static boolean isAlike(Debt group, Debt next, long nowMillis) {
-        return next.isProtected()
-                ? group.isProtected()
-                : next.idleSinceMillis() - group.idleSinceMillis()
-                        <= Math.max(1_000, Math.abs(nowMillis - group.idleSinceMillis()) / 8);
+    private static boolean isAlike(Debt group, Debt next) {
+        return group.kind() == next.kind()
+                && group.averageBytes() - next.bytes() <= group.averageBytes() / 16;
     }
 
     private long peak(long bytes) {
@@ -168,25 +177,21 @@ public final class BudgetMonitor {
         return Math.max(peakBytes, previousPeakBytes);
     }
 
-    private void apply(List<Loan> line, List<Debt> debts, List<Outlook> outlooks) {
+    private void apply(List<Sample> line, ShardBudget limits) {
+        Outlook ofProtected = limits.ofProtectedQueues();
         Map<String, DiskBudget.Borrower> shown = new HashMap<>();
-        long excess = 0;
-        double protectedFill = 0;
-        for (int i = 0; i < debts.size(); i++) {
-            Outlook outlook = outlooks.get(i);
-            if (debts.get(i).isProtected()) {
-                protectedFill = outlook.fill();
-            } else {
-                excess += outlook.excessBytes();
-            }
-            if (i < FIRST_IN_LINE) {
-                shown.put(
-                        DropRecord.shortened(line.get(i).clientId),
-                        new DiskBudget.Borrower(debts.get(i).bytes(), outlook.secondsLeft()));
-            }
+        for (Sample each : line.subList(0, Math.min(FIRST_IN_LINE, line.size()))) {
+            Outlook outlook = each.loan().isProtected() ? ofProtected : limits.ofQueue(each.debt());
+            shown.put(
+                    DropRecord.shortened(each.loan().clientId),
+                    new DiskBudget.Borrower(each.debt().bytes(), outlook.secondsLeft()));
         }
         budget.show(shard.number(), shown);
-        shard.loans().setProtectedFill(protectedFill);
-        cutBack.start(line, excess);
+        List<Loan> droppable =
+                line.stream().map(Sample::loan).filter(loan -> !loan.isProtected()).toList();
+        shard.loans().setProtectedFill(droppable.size() < line.size() ? ofProtected.fill() : 0);
+        cutBack.start(
+                droppable,
+                droppable.isEmpty() ? 0 : limits.ofQueue(line.getFirst().debt()).limitBytes());
     }
 }

@@ -45,16 +45,13 @@ final class CutBack implements NamedTask {
         this.scheduler = scheduler;
     }
 
-    /** Takes so many bytes from the first of these loans, in place of what is still pending. */
-    void start(List<Loan> line, long excessBytes) {
+    /** Reduces these loans to the limit, in place of what is still pending. */
+    void start(List<Loan> loans, long limitBytes) {
         cuts.clear();
-        long left = excessBytes;
-        for (int i = 0; i < line.size() && left > 0; i++) {
-            Loan loan = line.get(i);
-            if (loan.isReducible()) {
-                cuts.add(new Cut(loan, Math.max(0, loan.bytes() - left)));
+        for (Loan loan : loans) {
+            if (loan.bytes() > limitBytes && loan.isReducible()) {
+                cuts.add(new Cut(loan, limitBytes));
             }
-            left -= loan.bytes();
         }
         schedule(0);
     }
@@ -94,7 +91,7 @@ final class CutBack implements NamedTask {
         if (queue.session().row().session() != loan.session || queue.isProtected()) {
             return;
         }
-        loan.observe(outbox, shard.now());
+        loan.observe(outbox);
         QueueGap gap = shard.loans().gap(loan.session);
         ClientEffects effects = new ClientEffects(shard, queue.client());
         int dropped = 0;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamFeed implements ReaderSession {
 
+    /** Includes messages in flight: each stalled reader keeps that much of the stream on disk. */
     private static final long QUEUE_BYTES_MAX = 1024 * 1024;
 
     private final ShardContext shard;
@@ -94,9 +95,9 @@ public final class StreamFeed implements ReaderSession {
     @Override
     public boolean hasRoom(int bytes) {
         Outbox outbox = session.outbox();
-        long unsent = outbox.messages() - outbox.inflight();
+
         return outbox.fitsWindow()
-                && (unsent <= 0 || outbox.size().bytes() < QUEUE_BYTES_MAX)
+                && (outbox.messages() == 0 || outbox.bytes() < QUEUE_BYTES_MAX)
                 && writer.hasRoom(bytes)
                 && shard.journal().takesMore();
     }

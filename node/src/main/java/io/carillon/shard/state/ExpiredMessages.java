@@ -147,9 +147,7 @@ public final class ExpiredMessages {
             if (entry.seq() == outbox.oldestSeq()) {
                 outbox.removedBelow(entry.seq() + 1);
             }
-            if (outbox.isWithheld(entry.seq())) {
-                shard.loans().withheldExpired(session);
-            }
+
             ClientEffects effects = new ClientEffects(shard, queue.client());
             effects.dropped(entry, DropListener.Cause.EXPIRED);
             outbox.remove(entry, QueueExit.EXPIRED, effects);

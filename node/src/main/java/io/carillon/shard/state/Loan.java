@@ -1,6 +1,6 @@
 package io.carillon.shard.state;
 
-import io.carillon.budget.ShardUsage.Debt;
+import io.carillon.budget.Debt;
 import io.carillon.record.LoanRow;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueLimits;
@@ -17,33 +17,33 @@ public final class Loan {
     public final long session;
     public final String clientId;
 
-    long idleSinceMillis;
-    long savedIdleSinceMillis;
+    private final long sinceMillis;
 
     private boolean isProtected;
     private boolean measured;
     private long bytes;
+    private long shareBytes;
     private long irreducibleBytes;
     private long grownBytes;
     private double growthPerSecond;
 
-    /** Grows when the client's window has admitted another message; -1 until known. */
-    private long progress = -1;
-
     Loan(long session, LoanRow row) {
         this.session = session;
         this.clientId = row.clientId();
-        this.idleSinceMillis = row.idleSinceMillis();
-        this.savedIdleSinceMillis = idleSinceMillis;
+        this.sinceMillis = row.idleSinceMillis();
     }
 
     public long bytes() {
         return bytes;
     }
 
-    /** Loans are cut back in ascending order of this. */
-    public long rank() {
-        return isProtected ? Debt.PROTECTED : idleSinceMillis;
+    /** The rest of the queue. */
+    public long shareBytes() {
+        return shareBytes;
+    }
+
+    public boolean isProtected() {
+        return isProtected;
     }
 
     public boolean isRepaid() {
@@ -80,32 +80,19 @@ public final class Loan {
         measured = true;
         irreducibleBytes = now == bytes ? irreducibleBytes : 0;
         bytes = now;
+        shareBytes = total - now;
         isProtected = limits.overflow().slow();
     }
 
-    /** Reads the size of the queue, and whether its client has consumed since the last call. */
-    public void observe(Outbox queue, long nowMillis) {
+    public void observe(Outbox queue) {
         QueueSize size = queue.size();
         resize(size.messages(), size.bytes(), queue.limits());
-        long now = queue.sentSeq() - size.withheld();
-        if (progress >= 0 && now > progress) {
-            idleSinceMillis = nowMillis;
-        }
-        progress = now;
     }
 
-    /** The queue was cut back, which is neither consumption nor negative growth. */
+    /** The queue was cut back, which is not negative growth. */
     public void afterCut(Outbox queue) {
         measured = false;
-        progress = -1;
-        observe(queue, idleSinceMillis);
-    }
-
-    /** A withheld message has expired, which is not consumption. */
-    void withheldExpired() {
-        if (progress >= 0) {
-            progress++;
-        }
+        observe(queue);
     }
 
     /** Ends a sampling period of this length. */
@@ -113,6 +100,11 @@ public final class Loan {
         growthPerSecond =
                 (growthPerSecond * GROWTH_MILLIS + grownBytes * 1_000.0) / (GROWTH_MILLIS + millis);
         grownBytes = 0;
-        return new Debt(rank(), bytes, Math.round(growthPerSecond));
+        return new Debt(
+                isProtected ? Debt.Kind.PROTECTED_QUEUE : Debt.Kind.QUEUE,
+                sinceMillis,
+                1,
+                bytes,
+                Math.round(growthPerSecond));
     }
 }

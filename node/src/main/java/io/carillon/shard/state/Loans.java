@@ -30,7 +30,6 @@ public final class Loans {
     private static final int LOANS_MAX = 32_768;
     private static final int LOAN_HEAP_BYTES = 192;
     private static final int SLICE_ROWS = 512;
-    private static final long SAVE_MILLIS = 5_000;
 
     /** The store counts the entries of a queue in an int. */
     private static final long MESSAGES_MAX = 2_000_000_000;
@@ -83,7 +82,7 @@ public final class Loans {
         return loans.values();
     }
 
-    /** Sets the fraction of the budget that protected queues use, cluster-wide. */
+    /** Sets the fraction of their limit that protected queues use, cluster-wide. */
     public void setProtectedFill(double fill) {
         protectedFill = fill;
     }
@@ -120,38 +119,26 @@ public final class Loans {
         if (loan == null) {
             QueueMark mark = queue.client().queueMark;
             long waitingSince = mark == null ? clock.millis() : mark.sinceMillis();
-            loan =
-                    new Loan(
-                            row.session(),
-                            new LoanRow(
-                                    row.clientId(),
-                                    row.live() ? waitingSince : row.detachedAtMillis()));
-            loan.observe(outbox, waitingSince);
+            LoanRow stored =
+                    new LoanRow(row.clientId(), row.live() ? waitingSince : row.detachedAtMillis());
+            loan = new Loan(row.session(), stored);
+            loan.observe(outbox);
             loans.put(row.session(), loan);
-            save(loan);
+            write(FeatureKeys.LOAN, row.session(), stored.encode());
         }
         QueueSize size = outbox.size();
         loan.resize(size.messages() + 1, size.bytes() + bytes, outbox.limits());
         return true;
     }
 
-    /** Removes the loans that are repaid, and stores the idle times that have changed. */
+    /** Removes the loans that are repaid. */
     public void settle() {
         for (Loan loan : loans.values()) {
             if (loan.isRepaid()) {
                 write(FeatureKeys.LOAN, loan.session, null);
-            } else if (loan.idleSinceMillis - loan.savedIdleSinceMillis >= SAVE_MILLIS) {
-                save(loan);
             }
         }
         loans.values().removeIf(Loan::isRepaid);
-    }
-
-    void withheldExpired(long session) {
-        Loan loan = loans.get(session);
-        if (loan != null) {
-            loan.withheldExpired();
-        }
     }
 
     public QueueGap gap(long session) {
@@ -162,14 +149,6 @@ public final class Loans {
     /** Stores a gap in the next record, which has the removals that it counts. */
     public void saveGap(long session, QueueGap gap) {
         write(FeatureKeys.GAP, session, gap.encode());
-    }
-
-    private void save(Loan loan) {
-        loan.savedIdleSinceMillis = loan.idleSinceMillis;
-        write(
-                FeatureKeys.LOAN,
-                loan.session,
-                new LoanRow(loan.clientId, loan.idleSinceMillis).encode());
     }
 
     private void write(char kind, long session, byte @Nullable [] value) {

@@ -2,6 +2,7 @@ package io.carillon.shard.stream;
 
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
+import io.carillon.record.QueueGap;
 import io.carillon.record.RowFormat;
 import io.carillon.stream.partition.PartitionId;
 import java.util.stream.LongStream;
@@ -44,6 +45,9 @@ final class Checkpoint {
 
     long perTopicMax;
 
+    /** What the disk budget has removed. */
+    QueueGap gap = QueueGap.NONE;
+
     Checkpoint(PartitionId id) {
         this.id = id;
     }
@@ -65,6 +69,9 @@ final class Checkpoint {
                         perTopicMax,
                         trimmedMillis)
                 .forEach(out::putNumber);
+        if (gap.messages() > 0) {
+            out.putNumber(gap.messages()).putNumber(gap.firstMillis()).putNumber(gap.lastMillis());
+        }
         return out.toBytes();
     }
 
@@ -87,6 +94,9 @@ final class Checkpoint {
         state.compactedTo = in.getNumber();
         state.perTopicMax = in.getNumber();
         state.trimmedMillis = in.atEnd() ? 0 : in.getNumber();
+        if (!in.atEnd()) {
+            state.gap = new QueueGap(in.getNumber(), in.getNumber(), in.getNumber());
+        }
         return state;
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.shard.stream;
 
+import io.carillon.metadata.Capability;
 import io.carillon.record.Principal;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.shard.api.Publication;
@@ -159,10 +160,9 @@ final class Partition {
      * Removes messages in ascending order, as many as one task allows.
      *
      * @param offsets with each message, all older ones of its topic
-     * @param trimmed whether readers that have not passed them are told of a gap
      * @return the offset after the last one removed, or 0
      */
-    long remove(NavigableSet<Long> offsets, boolean trimmed) {
+    long remove(NavigableSet<Long> offsets, Removal cause) {
         if (offsets.isEmpty()) {
             return 0;
         }
@@ -190,7 +190,13 @@ final class Partition {
         long next = removed.getLast().offset() + 1;
         state.messages -= removed.size();
         state.bytes -= removed.stream().mapToLong(StreamEntry::bytes).sum();
-        if (trimmed) {
+        if (cause == Removal.DISK_BUDGET) {
+            shard.metrics().streamDropped.add(removed.size());
+            if (shard.settings().features().allows(Capability.STREAM_RESERVATIONS)) {
+                state.gap = state.gap.plus(removed.size(), shard.now());
+            }
+        }
+        if (cause != Removal.SILENT) {
             state.head = next;
             state.trimmedTo = next;
             state.trimmedMillis = removed.getLast().arrivalMillis();
@@ -231,7 +237,7 @@ final class Partition {
         updateStats();
     }
 
-    private void updateStats() {
+    void updateStats() {
         stats =
                 new PartitionStats(
                         state.id.stream(),
@@ -240,7 +246,8 @@ final class Partition {
                         state.bytes,
                         oldestMillis,
                         state.messages == 0 ? 0 : state.newestMillis,
-                        state.appended);
+                        state.appended,
+                        state.gap);
     }
 
     /** The offset that separates earlier messages from those at or after a time. */

@@ -177,9 +177,14 @@ final class PartitionServer {
             case Measure(long bytes) ->
                     new Usage(
                             partition.state.bytes, bytes > 0 ? retention.oldest(bytes) : List.of());
-            case Trim(long to) -> {
+            case Trim(long to, boolean early) -> {
                 shard.journal().requireRoom();
-                retention.trim(entry -> entry.offset() < to);
+                // The sender may not know of a new reservation yet.
+                if (spec == null || !spec.reserved()) {
+                    retention.trim(
+                            entry -> entry.offset() < to,
+                            early ? Removal.DISK_BUDGET : Removal.RETENTION);
+                }
                 yield new Offset(partition.state.head);
             }
         };
@@ -221,7 +226,7 @@ final class PartitionServer {
             shard.journal().requireRoom();
             // A deposed leader, which may lack matches, cannot commit this.
             shard.journal().append(new ShardRecord.Combined(List.of()));
-            long next = partition.remove(offsets, false);
+            long next = partition.remove(offsets, Removal.SILENT);
             if (offsets.ceiling(next) != null) {
                 return new Erased(offsets.headSet(next).size(), next, to);
             }

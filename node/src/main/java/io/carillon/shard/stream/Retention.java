@@ -23,18 +23,18 @@ record Retention(ShardContext shard, Partition partition) {
     private static final int VICTIMS_MAX = 4_096;
 
     /** Removes the oldest messages while the condition holds. */
-    void trim(Predicate<StreamEntry> condition) {
+    void trim(Predicate<StreamEntry> condition, Removal cause) {
         NavigableSet<Long> offsets = new TreeSet<>();
         WorkLimit work = WorkLimit.ofTask();
         scan(
                 0,
                 partition.state.end,
                 entry -> condition.test(entry) && offsets.add(entry.offset()) && work.spend(entry));
-        partition.remove(offsets, true);
+        partition.remove(offsets, cause);
     }
 
-    /** Removes so many of the oldest bytes, but not the newest message. Returns how many it did. */
-    long trimBytes(long bytes) {
+    /** Removes so many of the oldest bytes, but not the newest message. */
+    void trimBytes(long bytes) {
         long before = partition.state.bytes;
         LongAdder chosen = new LongAdder();
         trim(
@@ -42,8 +42,8 @@ record Retention(ShardContext shard, Partition partition) {
                     boolean needed = chosen.sum() < bytes;
                     chosen.add(entry.bytes());
                     return needed && chosen.sum() < before;
-                });
-        return before - partition.state.bytes;
+                },
+                Removal.RETENTION);
     }
 
     /** Returns whether a backlog is left. What expires meanwhile waits for the next batch. */
@@ -51,7 +51,9 @@ record Retention(ShardContext shard, Partition partition) {
         if (ageMillisMax == 0 || !hasOlderThan(ageMillisMax)) {
             return false;
         }
-        trim(entry -> shard.clock().hasPassed(entry.arrivalMillis() + ageMillisMax));
+        trim(
+                entry -> shard.clock().hasPassed(entry.arrivalMillis() + ageMillisMax),
+                Removal.RETENTION);
         return hasOlderThan(ageMillisMax + BACKLOG_MILLIS);
     }
 
@@ -119,7 +121,7 @@ record Retention(ShardContext shard, Partition partition) {
                         });
         boolean done =
                 victims.isEmpty()
-                        || (partition.remove(victims, false) > victims.last()
+                        || (partition.remove(victims, Removal.SILENT) > victims.last()
                                 && victims.size() < VICTIMS_MAX);
         state.perTopicMax = perTopicMax;
         state.compactedTo = done ? next : from;

@@ -34,8 +34,7 @@ final class RetentionScheduler {
     private final Partitions partitions;
     private final Map<PartitionId, Progress> progress = new HashMap<>();
     private final ThrottledLog errors = new ThrottledLog();
-    private final ThrottledLog cuts = new ThrottledLog();
-    private long overBudgetBytes;
+
     private int ticks;
 
     private static final class Progress {
@@ -46,7 +45,6 @@ final class RetentionScheduler {
         /** One tick behind the end, so that live readers get messages before they are displaced. */
         long compactTo;
 
-        long cutBytes;
         boolean running;
     }
 
@@ -56,10 +54,6 @@ final class RetentionScheduler {
         this.catalog = catalog;
         this.client = client;
         this.partitions = partitions;
-    }
-
-    void setOverBudget(long bytes) {
-        overBudgetBytes = bytes;
     }
 
     /** Null if it is unknown or may be outdated: nothing is removed then. */
@@ -82,7 +76,9 @@ final class RetentionScheduler {
             client.checkSize(spec.id(), own.uncheckedBytes);
             own.uncheckedBytes = 0;
         }
-        boolean over = state.bytes - spec.bytesMax() > Math.max(slack, CHECK_BYTES_MIN);
+        boolean over =
+                !spec.reserved()
+                        && state.bytes - spec.bytesMax() > Math.max(slack, CHECK_BYTES_MIN);
         boolean behind = spec.perTopicMax() > 0 && state.end - state.compactedTo > UNCOMPACTED_MAX;
         // After a limit was lowered, the backlog must not slow down every append.
         if ((over || behind)
@@ -98,9 +94,7 @@ final class RetentionScheduler {
 
     void tick() {
         boolean periodic = ++ticks % PERIOD_TICKS == 0;
-        long total = partitions.all().stream().mapToLong(each -> each.state.bytes).sum();
-        double cut = (double) overBudgetBytes / Math.max(1, total);
-        overBudgetBytes = 0;
+
         for (Partition partition : partitions.all()) {
             PartitionId id = partition.state.id;
             if (catalog.isDeleted(id.stream())) {
@@ -121,7 +115,7 @@ final class RetentionScheduler {
             own.spec = spec;
             own.compactTo = own.endAtTick;
             own.endAtTick = partition.state.end;
-            own.cutBytes = (long) Math.ceil(cut * partition.state.bytes);
+
             if (!own.running) {
                 own.running = true;
                 shard.later(() -> run(id, own));
@@ -154,16 +148,6 @@ final class RetentionScheduler {
         }
         Retention retention = new Retention(shard, partitions.get(id));
         boolean expiring = retention.expire(spec.ageMillisMax());
-        if (retention.compact(spec.perTopicMax(), own.compactTo) || expiring) {
-            return true;
-        }
-        long freed = own.cutBytes > 0 ? retention.trimBytes(own.cutBytes) : 0;
-        own.cutBytes -= freed;
-        if (freed > 0 && cuts.isDue()) {
-            LOG.warn(
-                    "the disk budget is used up: dropping the oldest messages of {}; lower maxBytes of the streams, or add disk space and raise storage.queueBudget",
-                    id);
-        }
-        return freed > 0;
+        return retention.compact(spec.perTopicMax(), own.compactTo) || expiring;
     }
 }

@@ -8,7 +8,6 @@ import io.carillon.shard.queue.BudgetMonitor;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.client.StreamClient;
 import io.carillon.stream.partition.PartitionId;
@@ -19,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of a shard while this node leads it. On the shard's loop. */
-public final class ShardStreams implements BudgetMonitor.History {
+public final class ShardStreams {
 
     private final ShardContext shard;
     private final StreamCatalog catalog;
@@ -29,6 +28,7 @@ public final class ShardStreams implements BudgetMonitor.History {
     private final Partitions partitions;
     private final PartitionServer server;
     private final RetentionScheduler retention;
+    private final StreamBudget budget;
 
     public ShardStreams(
             ShardContext shard,
@@ -43,6 +43,7 @@ public final class ShardStreams implements BudgetMonitor.History {
         this.partitions = new Partitions(shard, this::committed);
         this.server = new PartitionServer(shard, catalog, partitions);
         this.retention = new RetentionScheduler(shard, catalog, client, partitions);
+        this.budget = new StreamBudget(shard, catalog, client, partitions);
     }
 
     /** Loads the next partition; returns true if more may be left. */
@@ -80,6 +81,12 @@ public final class ShardStreams implements BudgetMonitor.History {
             queues.refuse(publication, Targets.NONE, receipt);
             return;
         }
+        PublishOutcome full = budget.admit(id.stream(), publication);
+        if (full != null) {
+            shard.metrics().refused.increment();
+            queues.respond(receipt, full);
+            return;
+        }
         partitions.sealIfFull();
         Partition partition = partitions.get(id);
         retention.makeRoom(partition, publication.message().bytes());
@@ -107,13 +114,7 @@ public final class ShardStreams implements BudgetMonitor.History {
         server.answerPolls(id);
     }
 
-    @Override
-    public long bytes() {
-        return partitions.stats().stream().mapToLong(PartitionStats::bytes).sum();
-    }
-
-    @Override
-    public void cutBack(long bytes) {
-        retention.setOverBudget(bytes);
+    public BudgetMonitor.History budget() {
+        return budget;
     }
 }

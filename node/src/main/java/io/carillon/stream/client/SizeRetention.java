@@ -9,6 +9,7 @@ import io.carillon.stream.partition.PartitionRequest.Trim;
 import io.carillon.stream.partition.PartitionResponse.Offset;
 import io.carillon.stream.partition.PartitionResponse.Run;
 import io.carillon.stream.partition.PartitionResponse.Usage;
+import io.carillon.timing.ThrottledLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,19 +17,26 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps each stream within {@code maxBytes} by removing its oldest messages, whichever partitions
- * hold them. Several nodes may do so at once, because they trim to offsets and not by amounts.
+ * Keeps each stream within {@code maxBytes} and its part of the disk budget by removing its oldest
+ * messages, whichever partitions hold them. Several nodes may do so at once, because they trim to
+ * offsets and not by amounts.
  */
 final class SizeRetention {
 
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
     private static final long DELAY_MILLIS = 500;
+    private static final long CUT_DELAY_MILLIS = 200;
 
     /** Growth by one part in so many starts a round at once. Fewer rounds remove larger batches. */
     private static final int SLACK_DIVISOR = 16;
@@ -45,6 +53,11 @@ final class SizeRetention {
     private final Set<StreamId> running = new HashSet<>();
     private final Set<StreamId> requestedAgain = new HashSet<>();
 
+    /** The limits that the disk budget sets for the next round. */
+    private final Map<StreamId, Long> budgets = new HashMap<>();
+
+    private final ThrottledLog cutLog = new ThrottledLog();
+
     /** {@code horizon} marks the last measured run of a partition that has more. */
     private record Candidate(int partition, Run run, boolean horizon) {}
 
@@ -60,50 +73,70 @@ final class SizeRetention {
                             DELAY_MILLIS,
                             () -> {
                                 scheduled.remove(stream);
-                                start(stream, FIRST_DEPTH);
+                                start(stream);
                             });
         }
         long growth = scheduled.merge(stream, grownBytes, Long::sum);
         StreamSpec spec = catalog.find(stream);
         if (spec != null && growth > spec.bytesMax() / SLACK_DIVISOR) {
             scheduled.put(stream, 0L);
-            start(stream, FIRST_DEPTH);
+            start(stream);
+        }
+    }
+
+    /** The delay merges the requests of all shards. */
+    void cutBack(StreamId stream, long limitBytes) {
+        if (budgets.put(stream, limitBytes) == null) {
+            calls.loop().schedule(CUT_DELAY_MILLIS, () -> start(stream));
+        }
+    }
+
+    private void start(StreamId stream) {
+        if (running.contains(stream)) {
+            requestedAgain.add(stream);
+        } else {
+            run(
+                    stream,
+                    Objects.requireNonNullElse(budgets.remove(stream), Long.MAX_VALUE),
+                    FIRST_DEPTH);
         }
     }
 
     /** Each partition describes {@code depth} times its proportional share of the excess. */
-    private void start(StreamId stream, double depth) {
+    private void run(StreamId stream, long budgetBytes, double depth) {
         StreamSpec spec = catalog.find(stream);
-        if (spec == null || !catalog.isComplete()) {
+        if (spec == null || spec.reserved() || !catalog.isComplete()) {
+            budgets.remove(stream);
             return;
         }
-        if (!running.add(stream)) {
-            requestedAgain.add(stream);
-            return;
-        }
+        running.add(stream);
         var _ =
-                round(spec, depth)
+                round(spec, Math.min(budgetBytes, spec.bytesMax()), depth)
                         .whenComplete(
                                 (more, _) -> {
                                     running.remove(stream);
                                     if (Boolean.TRUE.equals(more)) {
-                                        start(stream, depth * 4);
+                                        run(
+                                                stream,
+                                                Objects.requireNonNullElse(
+                                                        budgets.remove(stream), budgetBytes),
+                                                depth * 4);
                                     } else if (requestedAgain.remove(stream)) {
-                                        start(stream, FIRST_DEPTH);
+                                        start(stream);
                                     }
                                 });
     }
 
     /** Completes with true if another round can remove more. */
-    private CompletableFuture<Boolean> round(StreamSpec spec, double depth) {
+    private CompletableFuture<Boolean> round(StreamSpec spec, long limit, double depth) {
         return measure(spec.id(), new long[spec.id().partitions()])
-                .thenCompose(sizes -> removeExcess(spec, sizes, depth));
+                .thenCompose(sizes -> removeExcess(spec, limit, sizes, depth));
     }
 
     private CompletableFuture<Boolean> removeExcess(
-            StreamSpec spec, Map<Integer, Usage> sizes, double depth) {
+            StreamSpec spec, long limit, Map<Integer, Usage> sizes, double depth) {
         long total = total(sizes);
-        long excess = total - spec.bytesMax();
+        long excess = total - limit;
         if (excess <= 0) {
             return CompletableFuture.completedFuture(false);
         }
@@ -113,7 +146,7 @@ final class SizeRetention {
             double share = Math.min(1, depth * each.getValue().bytes() / total);
             wanted[each.getKey()] += (long) (share * excess);
         }
-        return measure(spec.id(), wanted).thenCompose(ages -> trim(spec, ages, excess));
+        return measure(spec.id(), wanted).thenCompose(ages -> trim(spec, limit, ages, excess));
     }
 
     /** Unavailable partitions count as empty, so the others never lose too much. */
@@ -137,10 +170,11 @@ final class SizeRetention {
                 .thenApply(_ -> all);
     }
 
-    private CompletableFuture<Boolean> trim(StreamSpec spec, Map<Integer, Usage> all, long excess) {
+    private CompletableFuture<Boolean> trim(
+            StreamSpec spec, long limit, Map<Integer, Usage> all, long excess) {
         long left = total(all);
         // Later appends request their own round; chasing them here would never end.
-        long target = Math.max(spec.bytesMax(), left - excess);
+        long target = Math.max(limit, left - excess);
         long[] cuts = new long[spec.id().partitions()];
         for (Candidate next : oldestFirst(all)) {
             if (left <= target || left == next.run().bytes()) {
@@ -153,10 +187,20 @@ final class SizeRetention {
             }
         }
         boolean more = left > target;
+        boolean early = limit < spec.bytesMax();
+        if (early && left < total(all) && cutLog.isDue()) {
+            LOG.warn(
+                    "the disk budget (storage.queueBudget) is used up: dropping the oldest messages of stream {} beyond {} bytes; lower its maxBytes, set its whenFull to reject, or add disk space",
+                    spec.name(),
+                    limit);
+        }
         List<Offset> trimmed = new ArrayList<>();
         Function<PartitionId, CompletableFuture<?>> step =
                 partition ->
-                        calls.once(partition, new Trim(cuts[partition.number()]), Offset.class)
+                        calls.once(
+                                        partition,
+                                        new Trim(cuts[partition.number()], early),
+                                        Offset.class)
                                 .thenAccept(head -> head.ifPresent(trimmed::add));
         return PartitionCalls.forEach(
                         spec.id(),

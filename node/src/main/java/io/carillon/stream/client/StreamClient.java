@@ -75,6 +75,11 @@ public final class StreamClient implements StreamStore {
         loop.offer(() -> retention.request(stream, grownBytes));
     }
 
+    /** Drops the oldest messages of a stream that exceeds its part of the disk budget. */
+    public void cutBack(StreamId stream, long limitBytes) {
+        loop.offer(() -> retention.cutBack(stream, limitBytes));
+    }
+
     @Override
     public List<PartitionStats> ledHere() {
         return leaders.values().stream()

@@ -62,7 +62,8 @@ public final class PartitionCodec {
                             .putNumber(to)
                             .putFlag(dryRun);
             case Measure(long bytes) -> out.putByte(MEASURE).putNumber(bytes);
-            case Trim(long to) -> out.putByte(TRIM).putNumber(to);
+            // 0.2.0 ignores the flag, and sends none.
+            case Trim(long to, boolean early) -> out.putByte(TRIM).putNumber(to).putFlag(early);
         }
         return out.toBytes();
     }
@@ -121,7 +122,7 @@ public final class PartitionCodec {
                             in.getNumber(),
                             in.getFlag());
             case MEASURE -> new Measure(in.getNumber());
-            case TRIM -> new Trim(in.getNumber());
+            case TRIM -> new Trim(in.getNumber(), !in.atEnd() && in.getFlag());
             default -> throw new IllegalArgumentException("unknown stream request");
         };
     }

@@ -44,6 +44,8 @@ public sealed interface PartitionRequest {
 
     /**
      * Removes the messages below an offset. Returns the new first {@link PartitionResponse.Offset}.
+     *
+     * @param early whether the disk budget is the cause, rather than {@code maxBytes}
      */
-    record Trim(long to) implements PartitionRequest {}
+    record Trim(long to, boolean early) implements PartitionRequest {}
 }

@@ -67,6 +67,8 @@ final class WarningRulesTest {
                     DiskFull | disk_free_bytes=9 disk_free_min_bytes=10
                     DiskFills | disk_free_bytes=150+-1 disk_free_min_bytes=10
                     QueueBudgetRunsOut | queue_budget_left_seconds:client:c=600
+                    StreamCutBack | stream_dropped_total=0+1
+                    DiskOvercommitted | disk_budget_reserved_bytes=11 disk_budget_bytes=10
                     """)
     void aFailureRaisesOnlyItsWarning(String alert, String series) throws IOException {
         assertEquals(List.of("Carillon" + alert), after(100, series));

@@ -126,6 +126,19 @@ final class ManagedStreamTest {
     }
 
     @Test
+    void aReservationIsCheckedAndEnforced() throws Exception {
+        start("storage.queueBudget=1MiB");
+        run(0, "exceeds the disk budget", CREATE + " --set whenFull=reject");
+        ok("POST publish/dev/a?qos=1", "a".repeat(2_000));
+        run(0, "Updated", "stream update s --set maxBytes=1KiB --keep-backlog --wait");
+        await().untilAsserted(
+                        () ->
+                                node.send("POST publish/dev/a?qos=1", "b")
+                                        .assertProblem(429, "stream s is full"));
+        run(1, "new maxBytes", "stream update s --set whenFull=drop-oldest --keep-backlog");
+    }
+
+    @Test
     void pagesCoverAFilterAndTimeRangeOnceInEitherOrder() throws Exception {
         start();
         run(0, "Created", CREATE);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.budget.BudgetReport;
+import io.carillon.budget.Debt;
 import io.carillon.budget.ShardUsage;
 import io.carillon.budget.Volume;
 import io.carillon.mqtt.packet.DelayedTopic;
@@ -45,10 +46,14 @@ class FeatureFormatsFuzzTest {
                 new QueueGap(1, 2, 3).encode(),
                 new JobFailures(1, 2, true, "why").encode(),
                 new BudgetReport(
-                                new Volume(1, 2, 3),
+                                new Volume(1, 2, 3, true),
                                 List.of(
                                         new ShardUsage(
-                                                4, 5, List.of(new ShardUsage.Debt(6, 7, -8)))))
+                                                4,
+                                                5,
+                                                9,
+                                                10,
+                                                List.of(new Debt(Debt.Kind.STREAM, 6, 1, 7, -8)))))
                         .encode(),
                 new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(),
                 "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8),
@@ -87,7 +92,11 @@ class FeatureFormatsFuzzTest {
             assertEquals("corrupt budget report", e.getMessage());
             return;
         }
-        assertEquals(report, BudgetReport.decode(report.encode()));
+        BudgetReport own =
+                report.volume() == null
+                        ? new BudgetReport(new Volume(1, 2, 3, false), report.shards())
+                        : report;
+        assertEquals(own, BudgetReport.decode(own.encode()));
     }
 
     private static void text(String text) {

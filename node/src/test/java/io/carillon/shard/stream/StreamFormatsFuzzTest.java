@@ -55,7 +55,7 @@ class StreamFormatsFuzzTest {
                     new PartitionRequest.Measure(1),
                             new PartitionResponse.Usage(
                                     1, List.of(new PartitionResponse.Run(2, 3, 4))),
-                    new PartitionRequest.Trim(1), new PartitionResponse.Offset(3));
+                    new PartitionRequest.Trim(1, true), new PartitionResponse.Offset(3));
 
     @Test
     void requestsAndResponsesSurviveEncoding() {

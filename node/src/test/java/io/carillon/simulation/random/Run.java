@@ -20,6 +20,7 @@ import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.random.workload.Churn;
+import io.carillon.simulation.random.workload.CompetingStreams;
 import io.carillon.simulation.random.workload.DiskBudget;
 import io.carillon.simulation.random.workload.Fleet;
 import io.carillon.simulation.random.workload.Jobs;
@@ -110,6 +111,9 @@ final class Run {
         add(Feature.PRESENCE, () -> new Presence(run, clients));
         add(Feature.BROADCASTS, () -> new Fleet(run, clients));
         add(Feature.DISK_BUDGET, () -> new DiskBudget(run, clients));
+        if (CompetingStreams.fits(plan)) {
+            add(Feature.STREAM_BUDGET, () -> new CompetingStreams(run, clients));
+        }
     }
 
     private void add(Feature feature, Supplier<Workload> workload) {

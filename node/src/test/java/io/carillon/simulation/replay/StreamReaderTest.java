@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.metrics.Metric;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -52,6 +53,19 @@ final class StreamReaderTest {
         bench.publish(1);
         bench.run(100);
         assertEquals(1, reader.received.size());
+    }
+
+    @Test
+    void aStalledReaderCopiesLittleOfTheStream() {
+        bench.payloadBytes = 300_000;
+        bench.publish(12);
+        reader.acknowledges = false;
+        reader.subscribe(ALL, "earliest");
+        bench.run(2_000);
+        assertEquals(
+                persistent ? 4 : 0, bench.nodes.machine(0).metrics().value(Metric.QUEUE_MESSAGES));
+        reader.acknowledges = true;
+        reader.expect(0, 12);
     }
 
     @Test

@@ -95,7 +95,9 @@ final class StreamCommand extends DefinitionCommand {
                         ">MAX AGE",
                         "PARTITIONS",
                         "+NEWEST",
-                        "+MAX PER TOPIC");
+                        "+MAX PER TOPIC",
+                        "+WHEN FULL",
+                        "+DROPPED EARLY");
         for (StreamInfo each : found.getStreamsList()) {
             int unavailable = each.getUnavailablePartitions();
             table.row(
@@ -111,7 +113,9 @@ final class StreamCommand extends DefinitionCommand {
                             : Cell.notable(
                                     unavailable + " of " + each.getPartitions() + " unavailable"),
                     Texts.age(each.getNewest()),
-                    each.getMaxMessagesPerTopic() == 0 ? "" : each.getMaxMessagesPerTopic());
+                    each.getMaxMessagesPerTopic() == 0 ? "" : each.getMaxMessagesPerTopic(),
+                    each.getReserved() ? "reject" : "drop-oldest",
+                    each.hasGap() ? Cell.notable(each.getGap().getMessages()) : "");
         }
         return table;
     }

@@ -14,10 +14,12 @@ import io.carillon.metadata.Capability;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DiskSpace;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -75,21 +77,26 @@ public final class DiskProtocol {
         if (due) {
             sendState(); // a change can be lost with a link, or happen across a restart
         }
-        DiskBudget budget = shards.diskSpace().budget();
-        BudgetReport own = budget.report();
+        BudgetReport own = shards.diskSpace().budget().report();
         if (own != null
                 && (due || !own.shards().isEmpty())
                 && shards.features().allows(Capability.DISK_BUDGET)) {
             sender.tellAll(Delivery.URGENT, PeerMessageType.BUDGET, own.encode());
-            budget.setCluster(
-                    replicas(sender.self()),
-                    reports.entrySet().stream()
-                            .map(
-                                    each ->
-                                            new DiskBudget.Node(
-                                                    each.getValue(), replicas(each.getKey())))
-                            .toList());
+            updateBudget();
         }
+    }
+
+    private void updateBudget() {
+        Map<Integer, Integer> voters = new HashMap<>();
+        leaders.all().forEach(each -> voters.put(each.shard().number(), each.voters().size()));
+        List<DiskBudget.Node> others = new ArrayList<>();
+        reports.forEach((node, report) -> others.add(new DiskBudget.Node(report, replicas(node))));
+        shards.diskSpace()
+                .budget()
+                .setCluster(
+                        replicas(sender.self()),
+                        shard -> voters.getOrDefault(shard, Integer.MAX_VALUE),
+                        others);
     }
 
     private void forget(Predicate<NodeId> gone) {

@@ -26,7 +26,9 @@ public enum Feature {
     /** Queues that outgrow their share of 64 MiB. */
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */
-    CLEANUP(15, 1);
+    CLEANUP(15, 1),
+    /** Streams that compete for a small disk budget. */
+    STREAM_BUDGET(15, 3);
 
     final int percent;
     final int featureLevel;
@@ -42,6 +44,7 @@ public enum Feature {
                 || this == PROTECTED_QUEUES
                 || this == EVICTION
                 || this == BROADCASTS
-                || this == DISK_BUDGET;
+                || this == DISK_BUDGET
+                || this == STREAM_BUDGET;
     }
 }

@@ -13,7 +13,6 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
-import io.carillon.simulation.random.plan.Fault;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -93,12 +92,7 @@ public final class DiskBudget implements Workload {
                     "with a gap of",
                     gap);
         } else if ((long) images.size() * IMAGE_BYTES < SHARE_BYTES + budgetBytes / 2) {
-            findings.report(
-                    run.injected.containsKey(Fault.FULL_DISK) ? Check.DISK_RECOVERY : Check.P1_LOSS,
-                    archive,
-                    "lost",
-                    lost.getLast(),
-                    "within the budget");
+            findings.report(Check.P1_LOSS, archive, "lost", lost.getLast(), "within the budget");
         }
     }
 }

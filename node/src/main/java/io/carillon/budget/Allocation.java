@@ -1,0 +1,123 @@
+package io.carillon.budget;
+
+import io.carillon.budget.Debt.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/**
+ * Divides the budget of one volume. Queues and streams that may lose messages get max-min fair
+ * shares: the largest are cut back to a common size, and smaller ones keep everything.
+ *
+ * <p>That size does not depend on how far any cut has come, so leaders need no coordination, and a
+ * missing report only delays a cut.
+ */
+final class Allocation {
+    final Volume volume;
+    final long usedBytes;
+    final long limitBytes;
+    final long reservedBytes;
+
+    /** Unprotected queues and whole streams, the smallest first. */
+    private final List<Debt> droppable = new ArrayList<>();
+
+    private final Map<Long, Long> streams = new HashMap<>();
+    private long protectedBytes;
+    private long protectedGrowth;
+    private long reservedUsedBytes;
+
+    Allocation(Volume volume, List<ShardUsage> shards) {
+        this.volume = volume;
+        usedBytes = sum(shards, ShardUsage::bytes);
+        reservedBytes = sum(shards, ShardUsage::reservedBytes);
+        limitBytes =
+                volume.limit(
+                        usedBytes,
+                        sum(shards, ShardUsage::peakBytes),
+                        sum(shards, ShardUsage::sharesBytes));
+        shards.forEach(shard -> shard.debts().forEach(this::add));
+        streams.forEach((key, bytes) -> droppable.add(new Debt(Kind.STREAM, key, 1, bytes, 0)));
+        droppable.sort(Comparator.comparingLong(Debt::averageBytes));
+    }
+
+    private void add(Debt debt) {
+        switch (debt.kind()) {
+            case QUEUE -> droppable.add(debt);
+            case STREAM -> streams.merge(debt.id(), debt.bytes(), Long::sum);
+            case RESERVED_STREAM -> reservedUsedBytes += debt.bytes();
+            case PROTECTED_QUEUE, UNSPECIFIED -> {
+                protectedBytes += debt.bytes();
+                protectedGrowth += debt.growthPerSecond();
+            }
+        }
+    }
+
+    boolean isExceeded() {
+        return usedBytes > limitBytes;
+    }
+
+    Outlook ofQueue(Debt queue) {
+        long limit = fairLimit(queue.bytes());
+        long untilFull =
+                Outlook.secondsToFill(
+                        droppableLimit() - sum(droppable, Debt::bytes),
+                        sum(droppable, Debt::growthPerSecond) + protectedGrowth);
+        long untilLargest =
+                Outlook.secondsToFill(
+                        Math.min(limit, droppable.getLast().averageBytes()) - queue.bytes(),
+                        queue.growthPerSecond());
+        return new Outlook(queue.bytes(), limit, Math.max(untilFull, untilLargest));
+    }
+
+    /** Scales the limit to the whole stream, of which this volume may hold only a part. */
+    Outlook ofStream(long key, long totalBytes) {
+        long here = streams.getOrDefault(key, 0L);
+        return here == 0
+                ? Outlook.SAFE
+                : new Outlook(
+                        totalBytes, (long) (fairLimit(here) * ((double) totalBytes / here)), 0);
+    }
+
+    /** They cannot be cut back later, so they must leave unused reservations free. */
+    Outlook ofProtectedQueues() {
+        long limit =
+                remainder(Math.max(reservedBytes, reservedUsedBytes), sum(droppable, Debt::bytes));
+        return new Outlook(
+                protectedBytes,
+                limit,
+                Outlook.secondsToFill(limit - protectedBytes, protectedGrowth));
+    }
+
+    private long droppableLimit() {
+        return remainder(reservedUsedBytes, protectedBytes);
+    }
+
+    /** Reservations take at most three quarters, and the competing class half of the rest. */
+    private long remainder(long reserved, long competingBytes) {
+        long pool = Math.max(limitBytes / 4, limitBytes - reserved);
+        return pool - Math.min(competingBytes, pool / 2);
+    }
+
+    /** The size at which a borrower that now has so many bytes is cut back. */
+    private long fairLimit(long ownBytes) {
+        long left = droppableLimit();
+        long sharing = sum(droppable, Debt::count);
+        boolean skipped = false;
+        for (Debt other : droppable) {
+            if (!skipped && other.count() == 1 && other.bytes() == ownBytes) {
+                skipped = true;
+            } else if (other.averageBytes() <= left / sharing) {
+                left = Math.max(0, left - other.bytes());
+                sharing -= other.count();
+            }
+        }
+        return left / Math.max(1, sharing);
+    }
+
+    private static <T> long sum(List<T> items, ToLongFunction<T> value) {
+        return items.stream().mapToLong(value).sum();
+    }
+}

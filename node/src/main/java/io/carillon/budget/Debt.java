@@ -1,0 +1,36 @@
+package io.carillon.budget;
+
+/**
+ * What one stream, or some queues of about equal size, use of the budget in one shard.
+ *
+ * @param id a stream's key; for queues the time since they wait, by which 0.2.0 ranks them
+ * @param count the number of queues, or 1
+ */
+public record Debt(Kind kind, long id, int count, long bytes, long growthPerSecond) {
+    /** Sent by position, so only append. */
+    public enum Kind {
+        QUEUE,
+        PROTECTED_QUEUE,
+        STREAM,
+        RESERVED_STREAM,
+        /** Protected queues or streams, which 0.2.0 reports alike. */
+        UNSPECIFIED
+    }
+
+    public Debt plus(Debt other) {
+        return new Debt(
+                kind,
+                id,
+                count + other.count,
+                bytes + other.bytes,
+                growthPerSecond + other.growthPerSecond);
+    }
+
+    public long averageBytes() {
+        return bytes / count;
+    }
+
+    boolean isOfStream(long key) {
+        return id == key && (kind == Kind.STREAM || kind == Kind.RESERVED_STREAM);
+    }
+}

@@ -1,0 +1,63 @@
+package io.carillon.budget;
+
+import io.carillon.budget.Debt.Kind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The limits of one shard's borrowers. A volume that is smaller than those of a quorum fills up
+ * instead of causing deletions, unless its budget is configured.
+ */
+public final class ShardBudget {
+    private static final Comparator<Outlook> BY_FILL = Comparator.comparingDouble(Outlook::fill);
+
+    private final List<Allocation> volumes;
+    private final int replicas;
+    private final List<ShardUsage> cluster;
+
+    /** Replicas without a volume in the list count as having space. */
+    ShardBudget(List<Allocation> volumes, int replicas, List<ShardUsage> cluster) {
+        this.volumes = volumes;
+        this.replicas = replicas;
+        this.cluster = cluster;
+    }
+
+    /** For an unprotected queue that the shard has reported by itself. */
+    public Outlook ofQueue(Debt queue) {
+        return decide(volume -> volume.ofQueue(queue));
+    }
+
+    public Outlook ofProtectedQueues() {
+        return decide(Allocation::ofProtectedQueues);
+    }
+
+    public Outlook ofStream(long key) {
+        if (volumes.stream().noneMatch(Allocation::isExceeded)) {
+            return Outlook.SAFE;
+        }
+        long total = DiskBudget.bytes(cluster, debt -> debt.isOfStream(key));
+        Outlook known = decide(volume -> volume.ofStream(key, total));
+        // These may belong to the stream, and their leaders cut them back themselves.
+        long unspecified = DiskBudget.bytes(cluster, debt -> debt.kind() == Kind.UNSPECIFIED);
+        return known.isExceeded()
+                ? new Outlook(total + unspecified, known.limitBytes() + unspecified, 0)
+                : known;
+    }
+
+    private Outlook decide(Function<Allocation, Outlook> outlook) {
+        Outlook ofQuorum =
+                volumes.stream()
+                        .map(outlook)
+                        .sorted(BY_FILL.reversed())
+                        .skip(Math.max(0, replicas - 1) / 2)
+                        .findFirst()
+                        .orElse(Outlook.SAFE);
+        return volumes.stream()
+                .filter(each -> each.volume.configured())
+                .map(outlook)
+                .filter(each -> each.fill() > ofQuorum.fill())
+                .max(BY_FILL)
+                .orElse(ofQuorum);
+    }
+}
