@@ -17,6 +17,7 @@ const CHECKS = {
   'packet-size': 'Packet size',
   expiry: 'Expiry',
   queue: 'Queue',
+  backpressure: 'Backpressure',
   'in-flight': 'In-flight window',
   connection: 'Connection',
 };

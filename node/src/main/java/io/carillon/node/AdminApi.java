@@ -435,7 +435,8 @@ record AdminApi(
                         connections.admin(),
                         core.shards(),
                         core.shardDelivery(),
-                        new OfflineAccess(core.access().access()))
+                        new OfflineAccess(core.access().access()),
+                        core.time())
                 .register(handlers);
         var timer = core.ioLoops().group();
         var meter = new TrafficMeter(name(), metrics, core.deliveryLoops(), watchers, timer);

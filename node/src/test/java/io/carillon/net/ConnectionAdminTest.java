@@ -2,12 +2,14 @@ package io.carillon.net;
 
 import static io.carillon.net.TestClient.connect;
 import static io.carillon.net.TestClient.properties;
+import static io.carillon.net.TestClient.publish;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
@@ -48,6 +50,18 @@ final class ConnectionAdminTest {
         first.expectClosed();
         assertEquals(List.of("a", "b"), all());
         assertEquals(2, describe("a", "b", "nobody").size());
+    }
+
+    @Test
+    void namesTheCauseOfBackpressure() {
+        TestClient client = broker.open().in(connect("c", properties(0, 10, Integer.MAX_VALUE, 0)));
+        broker.sessions.congested = true;
+        client.send(publish("a", "1", QoS.AT_MOST_ONCE, 0));
+        assertEquals(
+                List.of("reads paused: " + Cause.STORE.text), describe("c").getFirst().paused());
+        broker.sessions.congested = false;
+        broker.pass(2);
+        assertEquals(List.of(), describe("c").getFirst().paused());
     }
 
     @Test

@@ -27,7 +27,8 @@ final class MessageExplanation {
                     "queue",
                     "in-flight",
                     "connection",
-                    "expiry");
+                    "expiry",
+                    "backpressure");
 
     private final ExplainRequest asked;
     private final NodePaths paths;

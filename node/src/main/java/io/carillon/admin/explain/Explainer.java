@@ -17,6 +17,8 @@ import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
+import io.carillon.backpressure.Cause;
+import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
@@ -34,6 +36,7 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.topic.FilterMatcher;
 import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,7 @@ public final class Explainer {
     private final Shards shards;
     private final ShardDelivery shardDelivery;
     private final OfflineAccess access;
+    private final InstantSource clock;
 
     public Explainer(
             String node,
@@ -54,7 +58,9 @@ public final class Explainer {
             ConnectionAdmin connections,
             Shards shards,
             ShardDelivery shardDelivery,
-            OfflineAccess access) {
+            OfflineAccess access,
+            InstantSource clock) {
+        this.clock = clock;
         this.access = access;
         this.node = node;
         this.trie = trie;
@@ -84,6 +90,7 @@ public final class Explainer {
         Steps steps = new Steps(node);
         publisher(asked, steps, path);
         receiver(asked, steps, path);
+        slowedByShards(asked, steps);
         deniedPublishes(asked, steps, path);
         new AccessSteps(access, shards, steps).retained(asked.topic());
         if (path.getLeadsShard()) { // so that only one node adds them
@@ -104,6 +111,13 @@ public final class Explainer {
             return;
         }
         path.setHasPublisher(true);
+        Cause cause = state.backpressure();
+        if (cause != null) {
+            steps.changes(
+                    Steps.Check.BACKPRESSURE,
+                    id + " gets backpressure: " + cause.text,
+                    cause.nextStep);
+        }
         AccessDecision publishing = state.publishing();
         if (publishing.allowed()) {
             steps.passes(
@@ -123,6 +137,23 @@ public final class Explainer {
                             : "Check the ACL rules for user " + user(state));
         }
         recent(id, asked.topic(), state.decisions(), path);
+    }
+
+    private void slowedByShards(ExplainedMessage asked, Steps steps) {
+        SlowedPublishers.Event event =
+                shards.metrics()
+                        .slowedPublishers
+                        .find(
+                                asked.publisher(),
+                                DropRecord.shortened(asked.topic().name()),
+                                clock.millis());
+        if (event != null) {
+            steps.changes(
+                    Steps.Check.BACKPRESSURE,
+                    "publishers of %s recently got backpressure: %s (%s)"
+                            .formatted(event.topic(), event.cause().text, event.source()),
+                    event.cause().nextStep);
+        }
     }
 
     private void deniedPublishes(ExplainedMessage asked, Steps steps, MessagePath.Builder path) {

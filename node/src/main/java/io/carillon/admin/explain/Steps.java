@@ -19,7 +19,8 @@ final class Steps {
         EXPIRY("expiry"),
         QUEUE("queue"),
         IN_FLIGHT("in-flight"),
-        CONNECTION("connection");
+        CONNECTION("connection"),
+        BACKPRESSURE("backpressure");
 
         private final String label;
 

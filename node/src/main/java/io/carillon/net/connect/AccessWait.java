@@ -4,9 +4,9 @@ import io.carillon.auth.Identity;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
-import io.carillon.net.loop.ReadGate;
 import io.carillon.net.loop.Timeouts;
 import java.util.concurrent.TimeUnit;
 

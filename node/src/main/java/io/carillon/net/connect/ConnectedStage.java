@@ -26,6 +26,8 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.net.backpressure.ReadGate;
+import io.carillon.net.backpressure.ReceiveQuota;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
@@ -36,13 +38,11 @@ import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Outbound;
-import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.connection.Stage;
 import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
-import io.carillon.net.loop.ReadGate;
 import io.carillon.net.loop.Timeouts;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.publish.PublishTarget;
@@ -372,30 +372,13 @@ public final class ConnectedStage implements Stage {
         session.turnEnded();
         if (demanding) {
             demanding = false;
-            pauseIfCongested();
+            if (broker.backpressure(connection.deliveryLoop())
+                    .pauseIfNeeded(
+                            connection.gate(),
+                            () -> publish != null && publish.outrunsAcknowledgements())) {
+                connection.count(NetCount.PUBLISHERS_PAUSED);
+            }
         }
-    }
-
-    private void pauseIfCongested() {
-        if (congested()) {
-            connection.count(NetCount.PUBLISHERS_PAUSED);
-            connection.deliveryLoop().backPressure().pause(connection.gate(), this::congested);
-        } else if (publish != null
-                && broker.sessions().lagging()
-                && publish.outrunsAcknowledgements()) {
-            // Only these, so that one stalled shard or sink does not pause all publishers.
-            connection.count(NetCount.PUBLISHERS_PAUSED);
-            connection
-                    .deliveryLoop()
-                    .lagPressure()
-                    .pause(connection.gate(), () -> congested() || broker.sessions().lagging());
-        }
-    }
-
-    private boolean congested() {
-        return broker.deliveryLoops().congested()
-                || broker.sessions().congested()
-                || broker.router().congested();
     }
 
     @Override
@@ -495,7 +478,8 @@ public final class ConnectedStage implements Stage {
                         like.retain()),
                 broker.access().whyReceive(client.identity(), like.message().topic()),
                 session.state(like.message()),
-                connection.decisions());
+                connection.decisions(),
+                connection.gate().recentCause());
     }
 
     @Override

@@ -6,7 +6,9 @@ import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
+import io.carillon.net.backpressure.Backpressure;
 import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.topic.TopicTrie;
@@ -33,6 +35,10 @@ public record Broker(
         ClientFeatures features) {
     public Broker {
         retained = List.copyOf(retained);
+    }
+
+    public Backpressure backpressure(EventLoopDelivery loop) {
+        return loop.backpressure(deliveryLoops, sessions, router);
     }
 
     public Admission admission() {

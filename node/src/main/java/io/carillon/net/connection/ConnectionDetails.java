@@ -1,8 +1,9 @@
 package io.carillon.net.connection;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.connection.ConnectionInfo.Traffic;
-import io.carillon.net.loop.ReadGate;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayList;
@@ -36,20 +37,15 @@ public final class ConnectionDetails {
     /** Why nothing is read from the client now, or sent to it. */
     public static List<String> paused(ClientConnection connection) {
         List<String> reasons = new ArrayList<>();
-        for (ReadGate.Reason reason : ReadGate.Reason.values()) {
-            if (connection.gate().isShutFor(reason)) {
-                reasons.add(
-                        switch (reason) {
-                            case CONNECTING -> "reads paused: authentication is in progress";
-                            case PACING, BACK_PRESSURE ->
-                                    "reads paused by backpressure: it publishes faster than messages can be stored or delivered";
-                            case ACKNOWLEDGEMENTS ->
-                                    "reads paused: its in-flight window is full of messages waiting to be stored";
-                            case SUBSCRIBING ->
-                                    "reads paused: many of its subscriptions are still propagating to other nodes";
-                            case PUBLISH_RATE -> "reads paused: throttled by mqtt.publishRate";
-                        });
-            }
+        ReadGate gate = connection.gate();
+        Cause cause = gate.recentCause();
+        if (gate.isShutFor(ReadGate.Reason.CONNECTING)) {
+            reasons.add("reads paused: authentication is in progress");
+        } else if (gate.isShutFor(ReadGate.Reason.SUBSCRIBING)) {
+            reasons.add(
+                    "reads paused: many of its subscriptions are still propagating to other nodes");
+        } else if (!gate.isOpen() && cause != null) {
+            reasons.add("reads paused: " + cause.text);
         }
         if (connection.out().congested()) {
             reasons.add("writes paused: slow consumer");

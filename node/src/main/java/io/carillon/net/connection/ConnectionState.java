@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
+import io.carillon.backpressure.Cause;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.api.SessionState;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param receiving whether the client may get it, and why
  * @param session the client's session if that is here: it ends with the connection
  * @param decisions the last ones against it, newest first
+ * @param backpressure what has recently slowed its publishes, if anything
  */
 public record ConnectionState(
         Identity identity,
@@ -27,4 +29,5 @@ public record ConnectionState(
         AccessDecision publishing,
         AccessDecision receiving,
         @Nullable SessionState session,
-        List<DropRecord> decisions) {}
+        List<DropRecord> decisions,
+        @Nullable Cause backpressure) {}

@@ -1,6 +1,7 @@
 package io.carillon.net.loop;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.net.backpressure.Backpressure;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.timing.Durations;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The delivery loops of all event loops; the place in the list is the delivery loop's index. */
 @AnyThread
-public final class EventLoopDeliveries {
+public final class EventLoopDeliveries implements Backpressure.Loops {
     private final List<EventLoopDelivery> deliveryLoops;
     private volatile boolean refusing;
     private volatile boolean pausing;
@@ -150,7 +151,13 @@ public final class EventLoopDeliveries {
         return refusing;
     }
 
+    @Override
+    public boolean isOverloaded() {
+        return pausing;
+    }
+
     /** True while publishers should pause: some loop cannot follow, or the node as a whole. */
+    @Override
     public boolean congested() {
         if (pausing) {
             return true;

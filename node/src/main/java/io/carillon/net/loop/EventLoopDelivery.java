@@ -1,13 +1,15 @@
 package io.carillon.net.loop;
 
+import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.loop.TimeOfDay;
+import io.carillon.net.backpressure.Backpressure;
 import io.carillon.session.Watcher;
-import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SessionOwner;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import io.netty.channel.EventLoop;
@@ -41,8 +43,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final long inboxBytesMax;
     private final Inbox<HandOut> inbox = new Inbox<>();
     private final LoopMemory memory;
-    private final BackPressure backPressure;
-    private final BackPressure lagPressure;
+
     private final Timeouts timeouts;
     private final PublishBatcher batcher;
     private final NetCounts counts = new NetCounts();
@@ -53,7 +54,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final Runnable drain = this::drain;
     private final Runnable flush = this::flush;
     private volatile @Nullable Watcher watcher;
-    private @Nullable PublishPacer pacer;
+    private @Nullable Backpressure backpressure;
 
     /** The time of this turn, once something is written in it and somebody has asked. */
     private long turnMillis = NOT_READ;
@@ -64,8 +65,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         this.latencies = new Latencies(loop.ticker());
         this.inboxBytesMax = inboxBytesMax;
         this.memory = memory;
-        this.backPressure = new BackPressure(loop);
-        this.lagPressure = new BackPressure(loop);
+
         this.timeouts = new Timeouts(loop);
         this.batcher = new PublishBatcher(loop);
     }
@@ -101,22 +101,14 @@ public final class EventLoopDelivery implements DeliveryLoop {
         return memory;
     }
 
-    public BackPressure backPressure() {
-        return backPressure;
-    }
-
-    /** For publishers that wait until the node has stopped lagging, which takes longer. */
-    public BackPressure lagPressure() {
-        return lagPressure;
-    }
-
     /** Created by the loop's first publisher. */
     @OnEventLoop
-    public PublishPacer pacer(ConsumerLag lag) {
-        if (pacer == null) {
-            pacer = new PublishPacer(loop, lag.subscribe());
+    public Backpressure backpressure(
+            Backpressure.Loops loops, SessionOwner sessions, MessageRouter router) {
+        if (backpressure == null) {
+            backpressure = new Backpressure(loop, loops, sessions, router);
         }
-        return pacer;
+        return backpressure;
     }
 
     public PublishBatcher batcher() {

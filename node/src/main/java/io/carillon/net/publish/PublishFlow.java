@@ -18,15 +18,15 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.backpressure.PublishPacer;
+import io.carillon.net.backpressure.ReceiveQuota;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.DenialHistory.Action;
 import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.connection.PublishRate;
-import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.loop.NetCount;
-import io.carillon.net.loop.PublishPacer;
 import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.TransientLink;
@@ -110,10 +110,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 new AckQueue(
                         connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
         this.pacing =
-                connection
-                        .deliveryLoop()
-                        .pacer(broker.sessions().consumerLag())
-                        .publisher(connection.gate());
+                broker.backpressure(connection.deliveryLoop()).pacer().publisher(connection.gate());
         PublishRate rate = broker.limits().publishRate();
         this.throttle =
                 rate.isLimited() && entry.requires(PublishCheck.RATE)

@@ -1,10 +1,11 @@
 package io.carillon.net.publish;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.loop.NetCount;
-import io.carillon.net.loop.ReadGate;
 import io.carillon.net.loop.Timeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ final class PublishThrottle extends Timeouts.Entry {
         long early = limiter.borrow(1, bytes, now);
         if (early > 0) {
             connection.gate().close(ReadGate.Reason.PUBLISH_RATE);
+            connection.gate().slowedBy(Cause.PUBLISH_RATE);
             connection.deliveryLoop().timeouts().set(this, early);
             connection.count(NetCount.PUBLISHERS_THROTTLED);
             if (!logged) {

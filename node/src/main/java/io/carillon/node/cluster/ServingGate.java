@@ -122,7 +122,12 @@ final class ServingGate implements SessionOwner {
 
     @Override
     public boolean congested() {
-        return sessions.congested() || dispatcher.congested();
+        return sessions.congested();
+    }
+
+    @Override
+    public boolean peersCongested() {
+        return dispatcher.congested();
     }
 
     @Override

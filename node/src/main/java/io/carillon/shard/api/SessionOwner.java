@@ -42,6 +42,11 @@ public interface SessionOwner {
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();
 
+    /** True while too much waits for the leaders of shards, or for other nodes. */
+    default boolean peersCongested() {
+        return false;
+    }
+
     /** The messages of several clients follow, and may wait to share a sync. */
     default void expectBatch(long number) {}
 

@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.timing.Durations;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ public final class ShardMetrics {
     public final LongAdder droppedSlowReader = new LongAdder();
     public final LongAdder jobsRejected = new LongAdder();
     public final LongAdder readersOvertaken = new LongAdder();
+    public final SlowedPublishers slowedPublishers = new SlowedPublishers();
     public final LongAdder streamDropped = new LongAdder();
     public final LongAdder reserveUsed = new LongAdder();
     public final LongAdder duplicates = new LongAdder();

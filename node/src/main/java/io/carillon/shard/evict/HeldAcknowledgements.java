@@ -1,5 +1,6 @@
 package io.carillon.shard.evict;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.state.ShardContext;
@@ -51,6 +52,7 @@ final class HeldAcknowledgements {
     }
 
     void hold(Publication publication, Runnable acknowledgement) {
+        shard.slowed(publication, Cause.BROADCASTS, "shard " + shard.number());
         Publisher publisher =
                 new Publisher(
                         publication.publisherId(),

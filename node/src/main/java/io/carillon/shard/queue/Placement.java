@@ -2,6 +2,7 @@ package io.carillon.shard.queue;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -246,6 +247,7 @@ final class Placement {
         private void slowDown(DurableSubscriber queue) {
             if (receipt != null && !slowed) {
                 slowed = true;
+                shard.slowed(publication, Cause.QUEUE_NEARLY_FULL, queue.describe());
                 receipt = queue.brake().delay(shard, receipt);
             }
         }
@@ -337,6 +339,7 @@ final class Placement {
 
         private void rejectedBy(DurableSubscriber queue, Reason reason) {
             include(reason.because(isFull(queue)));
+            shard.slowed(publication, Cause.QUEUE_NEARLY_FULL, isFull(queue));
             fences.raise(publication, Rejections.of(queue));
             PublishSequence sequence = publication.sequence();
             if (sequence != null) {

@@ -3,6 +3,7 @@ package io.carillon.shard.queue;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static io.carillon.shard.queue.PendingCommits.done;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.DropRecord;
@@ -243,6 +244,10 @@ public final class QueueWriter {
         if (!shard.journal().isLost()) { // else the next leader stores it
             shard.metrics().refused.increment();
             placement.refused(publication, targets);
+            if (rejection() instanceof PublishOutcome.Rejected(var reason, String cause)
+                    && reason == PublishOutcome.Reason.DISK_FULL) {
+                shard.slowed(publication, Cause.DISK_FULL, cause);
+            }
         }
         done(receipt, rejection());
     }

@@ -1,5 +1,7 @@
 package io.carillon.shard.state;
 
+import io.carillon.backpressure.Cause;
+import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.loop.Loop;
 import io.carillon.loop.NamedTask;
 import io.carillon.loop.TimeOfDay;
@@ -10,6 +12,7 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedSource;
@@ -24,6 +27,7 @@ import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -174,5 +178,17 @@ public record ShardContext(
                         e.getMessage());
             }
         }
+    }
+
+    /** Records for {@code explain} why a message is delayed or rejected. */
+    public void slowed(Publication publication, Cause cause, String source) {
+        metrics.slowedPublishers.add(
+                new SlowedPublishers.Event(
+                        DropRecord.shortened(
+                                Objects.requireNonNullElse(publication.publisherId(), "")),
+                        DropRecord.shortened(publication.message().topic().name()),
+                        cause,
+                        DropRecord.shortened(source),
+                        now()));
     }
 }

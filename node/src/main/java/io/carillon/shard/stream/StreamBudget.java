@@ -1,5 +1,6 @@
 package io.carillon.shard.stream;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.budget.Debt;
 import io.carillon.budget.Outlook;
 import io.carillon.budget.ShardBudget;
@@ -56,6 +57,7 @@ final class StreamBudget implements BudgetMonitor.History {
                             : 0;
             // An empty stream takes a message of any size, or it would reject that one forever.
             if (bytes - reserve > room && room < spec.bytesMax()) {
+                shard.slowed(publication, Cause.STREAM_FULL, "stream " + spec.name());
                 return PublishOutcome.Reason.DISK_FULL.because(
                         "stream " + spec.name() + " is full");
             }

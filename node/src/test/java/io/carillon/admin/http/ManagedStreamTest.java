@@ -132,9 +132,14 @@ final class ManagedStreamTest {
         ok("POST publish/dev/a?qos=1", "a".repeat(2_000));
         run(0, "Updated", "stream update s --set maxBytes=1KiB --keep-backlog --wait");
         await().untilAsserted(
-                        () ->
-                                node.send("POST publish/dev/a?qos=1", "b")
-                                        .assertProblem(429, "stream s is full"));
+                        () -> {
+                            node.send("POST publish/dev/a?qos=1", "b")
+                                    .assertProblem(429, "stream s is full");
+                            assertTrue(
+                                    ok("GET explain?clientId=c&topic=dev/a", "")
+                                            .body()
+                                            .contains("used up its reservation"));
+                        });
         run(1, "new maxBytes", "stream update s --set whenFull=drop-oldest --keep-backlog");
     }
 

@@ -36,8 +36,12 @@ final class ReplayBench {
     private int stored;
 
     ReplayBench(boolean clustered) {
+        this(clustered, Map.of());
+    }
+
+    ReplayBench(boolean clustered, Map<String, String> settings) {
         // Each shard gets 2 MiB for messages.
-        nodes = new Testbed(1, clustered, Map.of(), node -> node.heapBytes(64 << 20));
+        nodes = new Testbed(1, clustered, settings, node -> node.heapBytes(64 << 20));
         await(nodes::isReady);
         declare(1 << 30);
         run(clustered ? 3_000 : 100);

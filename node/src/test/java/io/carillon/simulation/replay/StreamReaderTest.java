@@ -20,6 +20,7 @@ import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamPage;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,15 +58,17 @@ final class StreamReaderTest {
 
     @Test
     void aStalledReaderCopiesLittleOfTheStream() {
-        bench.payloadBytes = 300_000;
-        bench.publish(12);
-        reader.acknowledges = false;
-        reader.subscribe(ALL, "earliest");
-        bench.run(2_000);
+        ReplayBench large = new ReplayBench(false, Map.of("mqtt.queue.maxBytes", "64MiB"));
+        large.payloadBytes = 300_000;
+        large.publish(12);
+        SimReader stalled = large.reader(persistent);
+        stalled.acknowledges = false;
+        stalled.subscribe(ALL, "earliest");
+        large.run(8_000);
         assertEquals(
-                persistent ? 4 : 0, bench.nodes.machine(0).metrics().value(Metric.QUEUE_MESSAGES));
-        reader.acknowledges = true;
-        reader.expect(0, 12);
+                persistent ? 4 : 0, large.nodes.machine(0).metrics().value(Metric.QUEUE_MESSAGES));
+        stalled.acknowledges = true;
+        stalled.expect(0, 12);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
 import io.carillon.loop.OnEventLoop;
 import io.netty.channel.EventLoop;

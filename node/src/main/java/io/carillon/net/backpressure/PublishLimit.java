@@ -1,4 +1,4 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
 import io.carillon.shard.api.ConsumerLag;
 import java.util.concurrent.TimeUnit;

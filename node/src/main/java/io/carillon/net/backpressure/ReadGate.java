@@ -1,6 +1,8 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
+import io.carillon.backpressure.Cause;
 import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops and starts reading from a client. It is open while no reason keeps it shut. On the event
@@ -35,6 +37,8 @@ public final class ReadGate {
     private int reasons;
 
     private boolean reading = true;
+    private @Nullable Cause cause;
+    private long slowedNanos;
 
     /** A gate that is open; {@code reopened} handles what was read and waits. */
     public ReadGate(Channel channel, Runnable reopened) {
@@ -48,6 +52,19 @@ public final class ReadGate {
 
     public boolean isShutFor(Reason reason) {
         return (reasons & reason.bit) != 0;
+    }
+
+    /** Records why the gate was just closed to a publisher. */
+    public void slowedBy(Cause latest) {
+        cause = latest;
+        slowedNanos = channel.eventLoop().ticker().nanoTime();
+    }
+
+    /** What slows the client's publishes, or did so moments ago; otherwise null. */
+    public @Nullable Cause recentCause() {
+        boolean paused = (reasons & ~(Reason.CONNECTING.bit | Reason.SUBSCRIBING.bit)) != 0;
+        long millis = (channel.eventLoop().ticker().nanoTime() - slowedNanos) / 1_000_000;
+        return paused || millis <= Cause.RECENT_MILLIS ? cause : null;
     }
 
     /** The next packet has to wait, and reading stops. */

@@ -1,4 +1,4 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
 import io.carillon.loop.OnEventLoop;
 import io.netty.channel.EventLoop;
@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  * resuming a fleet at once would exceed every limit many times over.
  */
 @OnEventLoop
-public final class BackPressure {
+final class PausedPublishers {
     private static final int RETRY_MILLIS = 2;
 
     private static final int BATCH_STEP = 8;
@@ -25,12 +25,12 @@ public final class BackPressure {
     private boolean polling;
     private int batch;
 
-    BackPressure(EventLoop loop) {
+    PausedPublishers(EventLoop loop) {
         this.loop = loop;
     }
 
     /** Shuts the gate for as long as the congestion lasts. */
-    public void pause(ReadGate gate, BooleanSupplier congested) {
+    void pause(ReadGate gate, BooleanSupplier congested) {
         if (gate.isShutFor(ReadGate.Reason.BACK_PRESSURE)) {
             return;
         }

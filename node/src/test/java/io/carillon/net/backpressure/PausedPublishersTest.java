@@ -1,4 +1,4 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class BackPressureTest {
+final class PausedPublishersTest {
     private final EmbeddedChannel host = new EmbeddedChannel();
     private final List<Integer> resumed = new ArrayList<>();
     private boolean congested;
@@ -17,7 +17,7 @@ final class BackPressureTest {
     @Test
     void publishersResumeInOrderAndNotAllAtOnce() {
         host.freezeTime();
-        BackPressure pressure = new BackPressure(host.eventLoop());
+        PausedPublishers pressure = new PausedPublishers(host.eventLoop());
         List<Integer> all = IntStream.range(0, 32).boxed().toList();
         all.forEach(
                 i ->

@@ -1,12 +1,12 @@
-package io.carillon.net.connection;
+package io.carillon.net.backpressure;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.net.loop.ReadGate;
 import io.carillon.session.ProtocolViolation;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,6 +52,7 @@ public final class ReceiveQuota {
         unfinished++;
         if (!announced && unfinished >= receiveMaximum) {
             gate.close(ReadGate.Reason.ACKNOWLEDGEMENTS);
+            gate.slowedBy(Cause.WINDOW);
         }
     }
 
@@ -64,6 +65,7 @@ public final class ReceiveQuota {
         fanOutBytes += bytes;
         if (fanOutBytes >= FAN_OUT_BYTES_MAX) {
             gate.close(ReadGate.Reason.ACKNOWLEDGEMENTS);
+            gate.slowedBy(Cause.FAN_OUT);
         }
     }
 

@@ -1,5 +1,6 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.ConsumerLag;
@@ -75,6 +76,7 @@ public final class PublishPacer {
                 return false;
             }
             gate.shutBriefly(ReadGate.Reason.PACING);
+            gate.slowedBy(Cause.DELIVERIES_FIRST);
             (used < SHARE ? light : heavy).add(this);
             return true;
         }

@@ -1,4 +1,4 @@
-package io.carillon.net.loop;
+package io.carillon.net.backpressure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

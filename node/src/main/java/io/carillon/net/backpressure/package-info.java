@@ -1,0 +1,5 @@
+/** Decides when a node stops reading from publishers. */
+@NullMarked
+package io.carillon.net.backpressure;
+
+import org.jspecify.annotations.NullMarked;
