@@ -120,6 +120,20 @@ class SlowLinkTest {
     }
 
     @Test
+    void unreadResponsesAreBounded() {
+        start(Map.of("mqtt.outbound.maxBytes", "16KiB", "mqtt.maxPacketSize", "1KiB"));
+        Device device = new Device(true, 60);
+        device.socket.pauseReading(true);
+        ByteBuffer pings = ByteBuffer.allocate(1_200_000);
+        while (pings.hasRemaining()) {
+            pings.putShort((short) 0xC000);
+        }
+        device.socket.send(pings.array());
+        world.pass(2_000);
+        assertFalse(device.socket.isOpenAtServer());
+    }
+
+    @Test
     void aClientThatAcknowledgesInBatchesGetsItsWholeWindow() {
         start(Map.of());
         Device device = new Device(false, 60).subscribe();

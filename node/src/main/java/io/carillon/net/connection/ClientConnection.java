@@ -415,7 +415,7 @@ public final class ClientConnection implements Watcher.Party {
         if (!closed) {
             boolean congested = out.congested();
             if (congested && slowReader == null) {
-                slowReader = new SlowReader(this, broker.limits().slowReaderTimeoutMillis());
+                slowReader = new SlowReader(this, broker);
             }
             if (slowReader != null) {
                 slowReader.congested(congested);

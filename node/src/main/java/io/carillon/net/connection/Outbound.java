@@ -122,6 +122,11 @@ public final class Outbound implements TurnWriter {
         }
     }
 
+    /** Roughly the unsent responses, and the one batch of messages ahead of them. */
+    long unpacedBytes() {
+        return channel().bytesBeforeWritable() + (pacer == null ? 0 : pacer.heldResponseBytes());
+    }
+
     long nanosSinceProgress() {
         return pacer == null ? Long.MAX_VALUE : nowNanos() - pacer.progressNanos();
     }

@@ -9,13 +9,26 @@ import java.util.concurrent.TimeUnit;
 /** Disconnects a client whose outbound buffer is full, and which has stopped reading. */
 @OnEventLoop
 final class SlowReader extends Timeouts.Entry {
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RESPONSE_BYTES_MAX = 1 << 20;
+
     private final ClientConnection connection;
     private final long timeoutNanos;
+
+    /** Messages stop at a full buffer, but responses to the client's requests do not. */
+    private final long unreadBytesMax;
+
+    private long sinceNanos;
     private boolean waiting;
 
-    SlowReader(ClientConnection connection, long timeoutMillis) {
+    SlowReader(ClientConnection connection, Broker broker) {
         this.connection = connection;
-        this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        this.timeoutNanos =
+                TimeUnit.MILLISECONDS.toNanos(broker.limits().slowReaderTimeoutMillis());
+        this.unreadBytesMax =
+                RESPONSE_BYTES_MAX
+                        + 2L * broker.limits().outboundBytesMax()
+                        + 2L * broker.decoderLimits().packetBytesMax();
     }
 
     void congested(boolean congested) {
@@ -23,7 +36,8 @@ final class SlowReader extends Timeouts.Entry {
             stop();
         } else if (!waiting && !isBridge()) {
             waiting = true;
-            connection.deliveryLoop().timeouts().set(this, timeoutNanos);
+            sinceNanos = connection.nowNanos();
+            connection.deliveryLoop().timeouts().set(this, CHECK_NANOS);
         }
     }
 
@@ -39,9 +53,10 @@ final class SlowReader extends Timeouts.Entry {
 
     @Override
     protected void timedOut() {
-        long left = timeoutNanos - connection.out().nanosSinceProgress();
-        if (left > 0) {
-            connection.deliveryLoop().timeouts().set(this, left);
+        long stalledNanos =
+                Math.min(connection.nowNanos() - sinceNanos, connection.out().nanosSinceProgress());
+        if (stalledNanos < timeoutNanos && connection.out().unpacedBytes() <= unreadBytesMax) {
+            connection.deliveryLoop().timeouts().set(this, CHECK_NANOS);
             return;
         }
         connection.count(NetCount.SLOW_READERS_DISCONNECTED);

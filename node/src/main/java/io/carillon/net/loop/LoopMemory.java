@@ -32,8 +32,8 @@ public final class LoopMemory {
     private volatile boolean tight;
 
     /**
-     * Bounds in bytes: of what waits in queues, of what is in buffers, and of packets that are not
-     * whole.
+     * Bounds in bytes: of the queues of all loops, of what is in buffers, and of packets that are
+     * not whole.
      */
     public LoopMemory(long queuedBytesMax, long bufferBytesMax, long unfinishedBytesMax) {
         this.unfinishedBytesMax = unfinishedBytesMax;
@@ -48,7 +48,7 @@ public final class LoopMemory {
                 Math.max(
                         buffers / UNFINISHED_PART / loops,
                         Math.min(buffers / PACKET_PART, ONE_PACKET_BYTES));
-        return new LoopMemory(heap / QUEUES_PART / loops, buffers / 4 * 3, unfinished);
+        return new LoopMemory(heap / QUEUES_PART, buffers / 4 * 3, unfinished);
     }
 
     public QueueMemory queues() {

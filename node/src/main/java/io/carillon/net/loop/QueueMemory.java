@@ -19,23 +19,23 @@ public final class QueueMemory implements QueueAccount {
     private static final int LARGE_BYTES = 4 << 10;
 
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
-    private final long shareBytes;
-    private long nodeBytesMax;
+    private final long nodeBytesMax;
+    private long shareBytes;
     private AtomicLong nodeBytes = new AtomicLong();
     private long reportedBytes;
     private long usedBytes;
     private long queuedBytes;
     private int queues;
 
-    QueueMemory(long shareBytes) {
-        this.shareBytes = shareBytes;
-        this.nodeBytesMax = shareBytes;
+    QueueMemory(long nodeBytesMax) {
+        this.nodeBytesMax = nodeBytesMax;
+        this.shareBytes = nodeBytesMax;
     }
 
-    /** Pools the shares of a node's loops, before any is used. */
+    /** Joins the other loops of its node, before any is used. */
     void pool(AtomicLong total, int loops) {
         nodeBytes = total;
-        nodeBytesMax = shareBytes * loops;
+        shareBytes = nodeBytesMax / loops;
     }
 
     @Override

@@ -28,6 +28,7 @@ final class Backlog {
         boolean awaitsAcknowledgement;
 
         private int barriers;
+        private int responseBytes;
 
         private Chunk(ByteBuf bytes) {
             this.bytes = bytes;
@@ -36,6 +37,7 @@ final class Backlog {
 
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(0);
     private long bytes;
+    private long responseBytes;
 
     /** Packets that PUBREL and SUBACK must stay behind. */
     private int barriers;
@@ -72,6 +74,10 @@ final class Backlog {
         if (size > 0) {
             bytes += size;
             tail.awaitsAcknowledgement = awaitsAcknowledgement(packet);
+            if (!(packet instanceof Publish)) {
+                tail.responseBytes += size;
+                responseBytes += size;
+            }
             if (isBarrier(packet)) {
                 tail.barriers++;
                 barriers++;
@@ -94,12 +100,17 @@ final class Backlog {
     Chunk remove() {
         Chunk first = chunks.remove();
         bytes -= first.bytes.readableBytes();
+        responseBytes -= first.responseBytes;
         barriers -= first.barriers;
         return first;
     }
 
     boolean isEmpty() {
         return chunks.isEmpty();
+    }
+
+    long responseBytes() {
+        return responseBytes;
     }
 
     long bytes() {

@@ -166,6 +166,10 @@ public final class SendPacer extends Timeouts.Entry {
         return backlog.bytes() + socket.pendingBytes();
     }
 
+    public long heldResponseBytes() {
+        return backlog.responseBytes();
+    }
+
     /** When the client last acknowledged a message, or its socket took bytes. */
     public long progressNanos() {
         return progressNanos;

@@ -2,11 +2,14 @@ package io.carillon.net.listen.websocket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.MockTicker;
@@ -16,6 +19,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class WebSocketBytesTest {
+    @Test
+    void dataAndPartialReadsCountAsActivityButPongsDoNot() {
+        AtomicInteger reads = new AtomicInteger();
+        EmbeddedChannel channel =
+                new EmbeddedChannel(
+                        new WebSocketBytes(),
+                        new ChannelInboundHandlerAdapter() {
+                            @Override
+                            public void channelReadComplete(ChannelHandlerContext context) {
+                                reads.incrementAndGet();
+                            }
+                        });
+        channel.writeInbound(new PongWebSocketFrame());
+        assertEquals(0, reads.get());
+        channel.writeInbound(
+                new PongWebSocketFrame(),
+                new BinaryWebSocketFrame(Unpooled.wrappedBuffer(new byte[1])));
+        channel.flushInbound();
+        assertEquals(2, reads.get());
+        channel.finishAndReleaseAll();
+    }
 
     /**
      * A client that takes not even the goodbye: the connection above hears of the end all the same.

@@ -1,0 +1,42 @@
+package io.carillon.net.send;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class ByteWindowTest {
+    private final ByteWindow window = new ByteWindow(60);
+    private long nowNanos;
+
+    @Test
+    void growsQuicklyAndShrinksOnlyWhenTheKeepAliveIsAtRisk() {
+        assertEquals(List.of(9, 36, 144, 144, 9), rounds(1, 1, 20_000, 60_000, 1));
+    }
+
+    @Test
+    void startsOverAfterAnIdlePeriod() {
+        rounds(1, 1);
+        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        assertEquals(List.of(9), rounds(1));
+    }
+
+    /** The kilobytes sent in each round, all of which are acknowledged after so long. */
+    private List<Integer> rounds(long... millis) {
+        return LongStream.of(millis).mapToObj(this::round).toList();
+    }
+
+    private int round(long millis) {
+        int sent = 0;
+        for (; window.hasRoom(); sent++) {
+            window.sent(1_000, nowNanos);
+        }
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+        for (int i = 0; i < sent; i++) {
+            window.acknowledged(nowNanos);
+        }
+        return sent;
+    }
+}
