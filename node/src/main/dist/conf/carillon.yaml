@@ -558,14 +558,14 @@ bridges:
     #cleanStart: false
     # Keep-alive interval for detecting a dead connection
     #keepAlive: 1m
-    # Maximum in-flight QoS 1 and 2 messages in each direction
+    # Maximum in-flight QoS 1 and 2 messages in each direction. Unless set, a QoS 2 bridge sends 20 to a broker without a Receive Maximum
     #maxInflight: 500
     #queue:
-      # Maximum messages queued on disk for the remote broker before mqtt.queue.policy applies
+      # Maximum messages queued on disk for the remote broker. Unless a limit or mqtt.queue.policy is set, it borrows more from storage.queueBudget
       #maxMessages: 1000000
       # Maximum bytes queued for the remote broker
       #maxBytes: 1GiB
-    # Maximum reconnect backoff; the first retry is after one second
+    # Maximum reconnect backoff, starting at one second. Unless set, an unreachable broker is retried every second
     #maxRetryDelay: 1m
     # Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses
     #stateTopic: $SYS/broker/connection/plant/state # example

@@ -4,14 +4,14 @@ import io.carillon.config.schema.BindAddress;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.remote.BackOff;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +32,13 @@ final class Bridge implements Link.User {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.bridge");
     private static final long LOOK_MILLIS = 500;
 
-    /** After so long a link was a good one. */
-    private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** After so long retained messages have passed that were there when it began. */
-    private static final long RETAINED_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int LOGGED_CAUSES_MAX = 32;
 
     private final Setup setup;
     private final BridgeDirection out;
     private final BridgeDirection in;
-    private final BackOff backOff;
+    private final ReconnectDelay delay;
+    private final LinkHistory history;
     private final Topic stateTopic;
     private final BridgeState state;
     private final BooleanSupplier isCurrent;
@@ -52,25 +49,27 @@ final class Bridge implements Link.User {
     private final CompletableFuture<Void> caughtUp;
 
     private final CompletableFuture<Void> applied = new CompletableFuture<>();
+
+    /** Since the last connection began. */
+    private final Set<String> loggedCauses = new HashSet<>();
+
     private @Nullable Future<?> looks;
     private @Nullable Future<?> retry;
     private @Nullable Link link;
-    private @Nullable String lastCause;
+
     private boolean looking;
     private boolean here;
     private boolean paused;
     private boolean enrolled;
-    private boolean asBridge = true;
-    private boolean knownAsBridge;
-    private boolean retainedPassed;
-    private boolean resumes;
+
     private int nextRemote;
     private String tried = "";
 
     /** Each change of leadership or end of a link makes what is under way void. */
     private int attempt;
 
-    private long upSinceNanos;
+    private long upSinceMillis;
+    private long forwardedBefore;
 
     Bridge(
             Setup setup,
@@ -85,7 +84,12 @@ final class Bridge implements Link.User {
         this.out = out;
         this.in = in;
         this.state = state;
-        this.backOff = new BackOff(setup.config().retryMillisMax(), ThreadLocalRandom.current());
+        this.delay =
+                new ReconnectDelay(
+                        setup.config().retryMillisMax(),
+                        setup.config().given().retryMax(),
+                        setup.random());
+        this.history = new LinkHistory(setup.config().remote().v5());
         this.stateTopic = Topic.of(setup.config().stateTopic());
     }
 
@@ -107,7 +111,7 @@ final class Bridge implements Link.User {
         paused = isPaused;
         if (changed && here) {
             leave();
-            backOff.reset();
+            delay.reset();
             takeOver();
         }
     }
@@ -201,8 +205,9 @@ final class Bridge implements Link.User {
                         lost("cannot read its session: " + failure);
                         return;
                     }
-                    resumes = !found.isEmpty() && found.equals(setup.out().filters());
-                    if (resumes) {
+                    if (!found.isEmpty() && found.equals(setup.out().filters())) {
+                        out.retained().inherited();
+                        in.retained().inherited();
                         enrolled = true;
                         approach();
                     } else {
@@ -251,10 +256,9 @@ final class Bridge implements Link.User {
         BindAddress remote = remotes.get(nextRemote++ % remotes.size());
         tried = remote.toString();
         CompletableFuture<ConnectAttempt> prepared = new CompletableFuture<>();
-        Thread.ofPlatform()
-                .daemon()
-                .name("bridge-" + setup.name())
-                .start(
+        setup.network()
+                .lookUp(
+                        setup.name(),
                         () -> {
                             try {
                                 prepared.complete(
@@ -267,87 +271,76 @@ final class Bridge implements Link.User {
                 prepared,
                 (connectAttempt, failure) -> {
                     if (connectAttempt != null && current == attempt) {
-                        Link opened =
-                                new Link(
-                                        setup,
-                                        connectAttempt,
-                                        out,
-                                        in,
-                                        asBridge,
-                                        retainedPassed,
-                                        resumes,
-                                        this);
+                        Link opened = new Link(setup, connectAttempt, out, in, history, this);
                         link = opened;
                         opened.open();
                     } else if (connectAttempt != null) {
                         connectAttempt.release();
                     } else if (current == attempt) {
                         lost(
+                                failure instanceof UnknownHostException ? Loss.NETWORK : Loss.ERROR,
                                 "the broker at "
                                         + remote
                                         + " is unreachable: "
-                                        + (failure == null ? "" : failure.getMessage()));
+                                        + (failure == null ? "" : failure.getMessage()),
+                                -1);
                     }
                 });
     }
 
     @Override
     public void up(String remote) {
-        upSinceNanos = System.nanoTime();
-        lastCause = null;
-        knownAsBridge |= asBridge;
+        upSinceMillis = setup.monotonicMillis();
+        forwardedBefore = forwarded();
+        loggedCauses.clear();
         state.connected(remote, setup.clock().millis());
         LOG.info("bridge {}: connected to {}", setup.name(), remote);
         tell("1");
     }
 
-    @Override
-    public void refusedAsBridge() {
-        asBridge = false;
-    }
-
-    /** Once so, once so: that it closes may have another cause. */
-    @Override
-    public void unanswered() {
-        asBridge = knownAsBridge || !asBridge;
+    private long forwarded() {
+        return state.out().passed().sum() + state.in().passed().sum();
     }
 
     @Override
     public void problem(String problem) {
         state.problem(problem);
-        if (!problem.isEmpty() && lastCause == null) {
-            lastCause = problem;
+        if (!problem.isEmpty() && loggedCauses.isEmpty()) {
+            loggedCauses.add(problem);
             LOG.warn("bridge {}: {}; logged once per connection", setup.name(), problem);
         }
     }
 
     private void lost(String cause) {
-        lost(cause, -1);
+        lost(Loss.ERROR, cause, -1);
     }
 
     @Override
-    public void lost(String cause, long retryMillis) {
+    public void lost(Loss loss, String cause, long retryMillis) {
         attempt++;
         link = null;
         state.failures().increment();
         boolean wasConnected = state.isConnected();
         state.apart(tried, cause, setup.clock().millis());
-        if (retryMillis >= 0) {
-            nextRemote--; // only the same broker can show that a message is poison
+        boolean forwarded = wasConnected && forwarded() > forwardedBefore;
+        if (retryMillis >= 0 || (forwarded && loss == Loss.NETWORK)) {
+            // Only the same broker knows what was in flight, or can show that a message is poison.
+            nextRemote--;
         }
         if (wasConnected) {
             tell("0");
-            long upNanos = System.nanoTime() - upSinceNanos;
-            retainedPassed |= upNanos > RETAINED_NANOS;
-            if (upNanos > STEADY_NANOS) {
-                backOff.reset();
-            }
         }
-        long delayMillis = retryMillis < 0 ? backOff.next() : retryMillis;
-        if (cause.equals(lastCause)) {
+        long delayMillis =
+                retryMillis >= 0
+                        ? retryMillis
+                        : wasConnected
+                                ? delay.afterConnection(
+                                        loss, setup.monotonicMillis() - upSinceMillis, forwarded)
+                                : delay.afterAttempt(loss);
+        if (loggedCauses.size() == LOGGED_CAUSES_MAX || !loggedCauses.add(cause)) {
             LOG.debug("bridge {}: {}; retrying in {} ms", setup.name(), cause, delayMillis);
         } else {
-            lastCause = cause;
+
             LOG.warn(
                     "bridge {}: {}; retrying in {} ms and until it connects",
                     setup.name(),

@@ -74,9 +74,11 @@ final class BridgeDirection implements RetryWindow.Output {
     private final BitSet lowered = new BitSet();
 
     private final RetryWindow window = new RetryWindow(this);
+    private final RetainedSync retained = new RetainedSync();
     private @Nullable Ends ends;
     private boolean retrying;
     private boolean refusalLogged;
+    private boolean remoteDropLogged;
 
     /**
      * A way without connections.
@@ -109,6 +111,7 @@ final class BridgeDirection implements RetryWindow.Output {
         MqttClient to = connected.to();
         lowered.clear();
         refusalLogged = false;
+        remoteDropLogged = false;
         if (fresh) {
             forgotten.or(unfinished);
             unfinished.clear();
@@ -127,11 +130,29 @@ final class BridgeDirection implements RetryWindow.Output {
         if (mark.isIn(packet.message().properties())) {
             counts.loops().increment();
             acknowledge(packet, ReasonCode.SUCCESS);
-        } else if (packet.qos().acknowledged()) {
-            window.add(packet);
         } else {
-            send(packet, false);
+            window.add(packet);
         }
+    }
+
+    RetainedSync retained() {
+        return retained;
+    }
+
+    /** Sends what the link has room for. Returns false if it can take no more messages. */
+    boolean drain() {
+        window.drain();
+        return !window.unsent().isFull();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return ends().isIncoming() || ends().to().hasRoom();
+    }
+
+    @Override
+    public CloseProbe.Wire wire() {
+        return ends().to();
     }
 
     @Override
@@ -165,10 +186,15 @@ final class BridgeDirection implements RetryWindow.Output {
                         packet.retain() && to.server().retainAvailable(),
                         (again || packet.dup()) && qos.acknowledged(),
                         qos.acknowledged() ? packet.packetId() : 0);
-        if (!to.write(renamed)) {
+        if (to.isClosed()) {
+            return false; // not acknowledged, so it comes again
+        } else if (!to.write(renamed)) {
             deadLetter(packet, "it exceeds the Maximum Packet Size of " + receiver());
             return false;
         } else if (!qos.acknowledged()) {
+            if (packet.retain()) {
+                retained.forwardedAtQos0(to.nowMillis());
+            }
             counts.passed().increment();
             acknowledge(packet, ReasonCode.SUCCESS);
         } else if (qos != packet.qos()) {
@@ -181,6 +207,7 @@ final class BridgeDirection implements RetryWindow.Output {
 
     /** The sending broker lets an identifier go. */
     void release(Pubrel packet) {
+        window.released(packet.packetId());
         MqttClient to = ends().to();
         if (to.server().maximumQos() != QoS.EXACTLY_ONCE
                 || !to.write(new Pubrel(packet.packetId()))) {
@@ -227,6 +254,12 @@ final class BridgeDirection implements RetryWindow.Output {
             settle(id, qos, reason);
             return;
         }
+        if (reason == ReasonCode.QUOTA_EXCEEDED && isToCarillon()) {
+            // The same at the remote broker. A replayed dead letter would reach the others twice.
+            logRemoteDrop(text);
+            answer(id, qos, ReasonCode.SUCCESS, null);
+            return;
+        }
         Failure failure = Failure.ofAcknowledgement(reason, isToCarillon());
         if (failure != Failure.FINAL) {
             retrying = true;
@@ -237,6 +270,16 @@ final class BridgeDirection implements RetryWindow.Output {
             deadLetter(new Publish(IN_QUEUE, qos, false, false, id), cause);
         } else {
             window.rejected(id, failure, cause);
+        }
+    }
+
+    private void logRemoteDrop(@Nullable String text) {
+        if (!remoteDropLogged) {
+            remoteDropLogged = true;
+            LOG.warn(
+                    "bridge {}: the remote broker delivered a message, but dropped it for a full receiver ({}); check its queues; logged once per connection",
+                    name,
+                    Objects.requireNonNullElse(text, "quota exceeded"));
         }
     }
 
@@ -255,12 +298,23 @@ final class BridgeDirection implements RetryWindow.Output {
 
     /** The receiving broker has ended the connection; see {@link RetryWindow#ended}. */
     long lost(@Nullable ReasonCode reason, String cause) {
-        return window.ended(Failure.ofDisconnect(reason, isToCarillon()), cause);
+        return end(Failure.ofDisconnect(reason, isToCarillon()), cause);
+    }
+
+    boolean blamesBroker() {
+        return window.blamesBroker();
     }
 
     /** The connections have ended, through no fault of a message. */
     void end() {
-        window.ended(Failure.TEMPORARY, "");
+        end(Failure.TEMPORARY, "");
+    }
+
+    private long end(Failure failure, String cause) {
+        if (ends != null) {
+            retained.ended(ends.to().nowMillis(), window.unsent().hasRetainedQos0());
+        }
+        return window.ended(failure, cause);
     }
 
     @Override

@@ -9,9 +9,9 @@ import io.carillon.connector.Connectors;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
+import io.carillon.loop.Background;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** Keeps a {@link Bridge} for each definition. */
 @AnyThread
-public final class Bridges implements AutoCloseable {
-    private static final int STOP_SECONDS_MAX = 5;
+public final class Bridges {
+    private static final long STOP_MILLIS_MAX = 5_000;
 
     private record Running(Bridge bridge, EventLoop loop, long revision, String clientId) {}
 
@@ -35,7 +35,8 @@ public final class Bridges implements AutoCloseable {
     private final BridgeIdentity identity;
     private final BridgeHost home;
     private final List<EventLoop> loops;
-    private final Class<? extends Channel> transport;
+    private final BridgeNetwork network;
+    private final RandomGenerator random;
     private final DecoderLimits limits;
     private final InstantSource clock;
     private final Map<String, Running> running = new HashMap<>();
@@ -46,7 +47,6 @@ public final class Bridges implements AutoCloseable {
     /**
      * Starts nothing yet.
      *
-     * @param transport the channel type of these loops
      * @param limits of packets and topics at this broker
      */
     public Bridges(
@@ -54,14 +54,16 @@ public final class Bridges implements AutoCloseable {
             BridgeIdentity identity,
             BridgeHost home,
             List<EventLoop> loops,
-            Class<? extends Channel> transport,
+            BridgeNetwork network,
+            RandomGenerator random,
             DecoderLimits limits,
             InstantSource clock) {
         this.connectors = connectors;
         this.home = home;
         this.identity = identity;
         this.loops = loops;
-        this.transport = transport;
+        this.network = network;
+        this.random = random;
         this.limits = limits;
         this.clock = clock;
     }
@@ -84,12 +86,11 @@ public final class Bridges implements AutoCloseable {
                 Authorizer.ALLOW_ALL);
     }
 
-    public Bridges start() {
+    public void start() {
         connectors.bridges().listen(this::reconcile);
         identity.listen(this::reconcile);
         connectors.store().watch(Connectors.PAUSED_BRIDGES, _ -> reconcile());
         reconcile();
-        return this;
     }
 
     /** What default remote client IDs start with. */
@@ -173,7 +174,8 @@ public final class Bridges implements AutoCloseable {
                 TopicMappings.inbound(config.topics()),
                 home,
                 loop,
-                transport,
+                network,
+                random,
                 limits.packetBytesMax(),
                 clock);
     }
@@ -193,11 +195,14 @@ public final class Bridges implements AutoCloseable {
                 connectors.store().caughtUp());
     }
 
-    /** Disconnects from all remote brokers. Blocks for a few seconds at most. */
-    @Override
-    public void close() {
-        // The event loops stop next, which closes any remaining connection.
-        stopAll().completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
+    /** Disconnects from all remote brokers, within a few seconds. */
+    public CompletableFuture<Void> stop(Background timer) {
+        CompletableFuture<Void> stopped = stopAll();
+        if (!stopped.isDone()) {
+            // The event loops stop next, which closes any remaining connection.
+            timer.schedule(STOP_MILLIS_MAX, () -> stopped.complete(null));
+        }
+        return stopped;
     }
 
     private synchronized CompletableFuture<Void> stopAll() {

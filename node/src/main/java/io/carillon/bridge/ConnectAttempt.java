@@ -16,6 +16,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ record ConnectAttempt(
             throws IOException {
         InetSocketAddress address = remote.toSocketAddress();
         if (address.isUnresolved()) {
-            throw new IOException("the host " + remote.host() + " cannot be resolved");
+            throw new UnknownHostException("the host " + remote.host() + " cannot be resolved");
         }
         Optional<Path> file = config.passwordFile();
         byte[] password =

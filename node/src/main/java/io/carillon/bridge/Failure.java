@@ -10,7 +10,9 @@ enum Failure {
     /** It has no room for now. */
     TEMPORARY,
     /** See {@link Suspect}. */
-    UNCLEAR;
+    UNCLEAR,
+    /** The broker or the network has closed the connection; see {@link CloseProbe}. */
+    CLOSED;
 
     /** Of PUBACK or PUBREC. */
     static Failure ofAcknowledgement(ReasonCode reason, boolean fromCarillon) {
@@ -31,10 +33,18 @@ enum Failure {
                     SERVER_SHUTTING_DOWN,
                     SESSION_TAKEN_OVER,
                     ADMINISTRATIVE_ACTION,
-                    USE_ANOTHER_SERVER ->
+                    USE_ANOTHER_SERVER,
+                    SERVER_MOVED,
+                    KEEP_ALIVE_TIMEOUT,
+                    MAXIMUM_CONNECT_TIME,
+                    CONNECTION_RATE_EXCEEDED,
+                    MESSAGE_RATE_TOO_HIGH ->
                     TEMPORARY;
-            case IMPLEMENTATION_SPECIFIC_ERROR -> fromCarillon ? TEMPORARY : UNCLEAR;
-            case null, default -> UNCLEAR;
+            case IMPLEMENTATION_SPECIFIC_ERROR, QUOTA_EXCEEDED ->
+                    fromCarillon ? TEMPORARY : UNCLEAR;
+            // A Carillon always gives its reason.
+            case null -> fromCarillon ? TEMPORARY : CLOSED;
+            default -> UNCLEAR;
         };
     }
 }

@@ -1,8 +1,11 @@
 package io.carillon.bridge;
 
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingresp;
@@ -11,6 +14,7 @@ import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
@@ -31,6 +35,12 @@ final class Link implements MqttClient.User {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.bridge");
     private static final int OPEN_SECONDS_MAX = 30;
 
+    /** While bytes arrive: a TLS handshake at 2,400 bit/s takes longer than one period. */
+    private static final int OPEN_PERIODS_MAX = 4;
+
+    /** Mosquitto's default. Beyond it, Mosquitto stalls or discards QoS 2 messages. */
+    private static final int UNANNOUNCED_RECEIVE_MAXIMUM = 20;
+
     /** Told how it goes; {@code lost} comes once, unless the link was closed. */
     interface User {
         /**
@@ -41,15 +51,9 @@ final class Link implements MqttClient.User {
         void up(String remote);
 
         /** A negative delay stands for the usual backoff. */
-        void lost(String cause, long retryMillis);
+        void lost(Loss loss, String cause, long retryMillis);
 
         void problem(String problem);
-
-        /** The other broker does not know the private bit of bridges. */
-        void refusedAsBridge();
-
-        /** It closed the connection instead of an answer: perhaps it does not know that bit. */
-        void unanswered();
     }
 
     private final Setup setup;
@@ -57,46 +61,37 @@ final class Link implements MqttClient.User {
     private final BridgeDirection out;
     private final BridgeDirection in;
     private final User user;
-    private final boolean asBridge;
-    private final boolean retainedPassed;
-    private final boolean resumes;
+    private final LinkHistory history;
     private final MqttClient remote;
     private final Future<?> late;
     private @Nullable MqttClient local;
     private @Nullable RemoteSubscriber subscribing;
     private boolean remoteAsked;
     private boolean remoteAnswered;
-    private boolean remotePresent;
+    private int openPeriods;
+    private long askedMillis;
     private boolean up;
     private boolean closed;
 
-    /**
-     * A link that is not opened yet.
-     *
-     * @param asBridge whether to tell a 3.1.1 broker that this is a bridge
-     * @param retainedPassed whether retained messages that are older than the link have passed
-     * @param resumes whether the session here is from an earlier start or another node, with the
-     *     same topics: if the other broker knows the bridge, too, they have passed then
-     */
     Link(
             Setup setup,
             ConnectAttempt attempt,
             BridgeDirection out,
             BridgeDirection in,
-            boolean asBridge,
-            boolean retainedPassed,
-            boolean resumes,
+            LinkHistory history,
             User user) {
         this.setup = setup;
         this.attempt = attempt;
         this.out = out;
         this.in = in;
-        this.asBridge = asBridge;
-        this.retainedPassed = retainedPassed;
-        this.resumes = resumes;
+        this.history = history;
         this.user = user;
-        this.late = setup.loop().schedule(this::late, OPEN_SECONDS_MAX, TimeUnit.SECONDS);
+        this.late =
+                setup.loop()
+                        .scheduleWithFixedDelay(
+                                this::late, OPEN_SECONDS_MAX, OPEN_SECONDS_MAX, TimeUnit.SECONDS);
         this.remote = RemoteEnd.client(setup, this);
+        remote.window().startAt(history.windowBytes);
     }
 
     /** Begins to connect. Once. */
@@ -105,8 +100,9 @@ final class Link implements MqttClient.User {
     }
 
     private void late() {
-        if (!up) {
-            fail("a broker did not respond within " + OPEN_SECONDS_MAX + " s");
+        String cause = "no response within " + OPEN_SECONDS_MAX + " s";
+        if (!remote.pollHeard() || ++openPeriods == OPEN_PERIODS_MAX) {
+            (local == null ? remote : local).timeOut(cause);
         }
     }
 
@@ -114,13 +110,23 @@ final class Link implements MqttClient.User {
     public void opened(MqttClient client) {
         if (isRemote(client)) {
             remoteAsked = true;
-            client.connect(
-                    RemoteEnd.connect(setup, attempt),
-                    asBridge && !client.version().hasProperties());
+            askedMillis = setup.monotonicMillis();
+            client.connect(RemoteEnd.connect(setup, attempt), history.bridgeBit.isSet());
         } else {
-            int window = Math.min(setup.config().inflightMax(), remote.server().receiveMaximum());
-            client.connect(LocalEnd.connect(setup, window), false);
+            client.connect(LocalEnd.connect(setup, inflightMax()), false);
         }
+    }
+
+    private int inflightMax() {
+        BridgeConfig config = setup.config();
+        int announced = remote.server().receiveMaximum();
+        boolean unknown =
+                announced == ConnackProperties.DEFAULT.receiveMaximum()
+                        && !BridgeGreeting.isIn(remote.server().userProperties());
+        boolean qos2 = setup.out().all().stream().anyMatch(each -> each.qos() == QoS.EXACTLY_ONCE);
+        return unknown && qos2 && !config.given().inflightMax()
+                ? UNANNOUNCED_RECEIVE_MAXIMUM
+                : Math.min(config.inflightMax(), announced);
     }
 
     @Override
@@ -130,7 +136,12 @@ final class Link implements MqttClient.User {
             case Publish _, Pubrel _, Puback _, Pubrec _, Pubcomp _ when !up ->
                     fail(name(from) + " sent a " + packet.name() + " before CONNACK");
             case Suback suback -> subscribed(from, suback);
-            case Publish publish -> direction(from).publish(publish);
+            case Publish publish -> {
+                direction(from).publish(publish);
+                if (!isRemote(from) && !out.drain()) {
+                    from.pause();
+                }
+            }
             case Pubrel pubrel -> direction(from).release(pubrel);
             case Puback _, Pubrec _, Pubcomp _ -> direction(other(from)).answer(packet);
             case Disconnect(ReasonCode reason, _, String text, _, _) ->
@@ -150,12 +161,22 @@ final class Link implements MqttClient.User {
             return;
         }
         from.accepted(connack.properties());
-        if (isRemote(from)) {
-            remotePresent = connack.sessionPresent();
+        if (!connack.sessionPresent()) {
+            out.retained().restart();
+            in.retained().restart();
+            history.newRemoteSession |= isRemote(from);
+        }
+        if (!isRemote(from)) {
+            begin(from, connack.sessionPresent());
+        } else if (history.bridgeBit.accepted()) {
             remote.pause();
             local = LocalEnd.open(setup, this);
         } else {
-            begin(from, connack.sessionPresent());
+            remote.write(new Disconnect(ReasonCode.SUCCESS, null));
+            fail(
+                    Loss.NETWORK,
+                    "checking whether " + name(from) + " supports bridge connections",
+                    0);
         }
     }
 
@@ -169,9 +190,7 @@ final class Link implements MqttClient.User {
         if (isRemote(from)) {
             switch (reason) {
                 case UNSUPPORTED_PROTOCOL_VERSION -> {
-                    if (asBridge && !from.version().hasProperties()) {
-                        user.refusedAsBridge();
-                    }
+                    history.bridgeBit.rejected();
                     cause += "; see " + key("protocol");
                 }
                 case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED ->
@@ -187,15 +206,10 @@ final class Link implements MqttClient.User {
         up = true;
         late.cancel(false);
         out.begin(new Ends(here, remote), !localPresent);
-        in.begin(new Ends(remote, here), !remotePresent);
-        // Sent again, an old value would replace a newer one where both brokers write to a topic.
-        boolean known = localPresent && remotePresent && (retainedPassed || resumes);
-        setup.out().subscribe(here, known ? RetainHandling.NEVER : RetainHandling.ALWAYS);
-        // Before 5.0 a SUBSCRIBE brings all retained messages, whether wanted or not.
-        if (remote.version().hasProperties() || !remotePresent || !retainedPassed) {
-            RetainHandling wanted = known ? RetainHandling.IF_NEW : RetainHandling.ALWAYS;
-            subscribing = RemoteSubscriber.begin(setup.in(), remote, wanted);
-        }
+        in.begin(new Ends(remote, here), history.newRemoteSession);
+        history.newRemoteSession = false;
+        history.roundTripMillis = remote.roundTripMillis();
+        subscribe(here);
         RemoteEnd.tell(setup, remote, true);
         Integer serverKeepAlive = remote.server().serverKeepAliveSeconds();
         remote.keepAlive(
@@ -206,9 +220,29 @@ final class Link implements MqttClient.User {
         remote.resume();
     }
 
+    private void subscribe(MqttClient here) {
+        if (out.retained().isNeeded()) {
+            setup.out().subscribe(here, RetainHandling.ALWAYS);
+        } else if (!history.subscribedLocally) {
+            setup.out().subscribe(here, RetainHandling.NEVER); // a QoS may have changed
+        }
+        // Before 5.0 a SUBSCRIBE brings all retained messages, whether wanted or not.
+        boolean retained = in.retained().isNeeded();
+        if (remote.version().hasProperties() || retained || !history.subscribedRemotely) {
+            subscribing =
+                    RemoteSubscriber.begin(
+                            setup.in(),
+                            remote,
+                            retained ? RetainHandling.ALWAYS : RetainHandling.IF_NEW);
+        }
+    }
+
     /** This broker refuses a bridge nothing. */
     private void subscribed(MqttClient from, Suback suback) {
-        if (subscribing != null && isRemote(from)) {
+        if (!isRemote(from)) {
+            history.subscribedLocally = true;
+            out.retained().subscribed(setup.monotonicMillis());
+        } else if (subscribing != null) {
             subscribing.answered(
                     suback,
                     (filter, reason) ->
@@ -218,6 +252,10 @@ final class Link implements MqttClient.User {
                                     name(from),
                                     filter,
                                     reason));
+            if (subscribing.isComplete()) {
+                history.subscribedRemotely = true;
+                in.retained().subscribed(setup.monotonicMillis());
+            }
         }
     }
 
@@ -230,42 +268,70 @@ final class Link implements MqttClient.User {
 
     @Override
     public void turnEnded(MqttClient client) {
+        if (up && local != null && out.drain()) {
+            local.resume();
+        }
         remote.flush();
         if (local != null) {
             local.flush();
         }
     }
 
-    /** Who can't follow stops the reading from the other side. */
     @Override
     public void writabilityChanged(MqttClient client, boolean writable) {
-        if (up && writable) {
-            other(client).resume();
-        } else if (up) {
-            other(client).pause();
+        if (!up) {
+            return;
+        }
+        if (!isRemote(client) && writable) {
+            remote.resume();
+        } else if (!isRemote(client)) {
+            remote.pause();
+        } else if (writable) {
+            // Not now: this may be the middle of a write.
+            setup.loop().execute(() -> turnEnded(client));
         }
     }
 
     @Override
     public void lost(MqttClient client, String cause) {
         if (remoteAsked && !remoteAnswered) {
-            user.unanswered();
+            unanswered();
         }
         ended(client, null, name(client) + ": " + cause);
     }
 
+    private void unanswered() {
+        if (!remote.hasTimedOut()) {
+            history.bridgeBit.unanswered();
+        }
+        if (setup.monotonicMillis() - askedMillis > history.roundTripMillis / 2) {
+            // The CONNECT may have begun an empty session, which the next CONNACK reports as
+            // present.
+            history.subscribedRemotely = false;
+        }
+    }
+
     private void ended(MqttClient by, @Nullable ReasonCode reason, String cause) {
-        fail(cause, up && !closed ? direction(other(by)).lost(reason, cause) : -1);
+        boolean mayBeMessage = up && !closed && !by.hasTimedOut();
+        long retryMillis = mayBeMessage ? direction(other(by)).lost(reason, cause) : -1;
+        // Some services reject a client by closing the connection after the TLS handshake.
+        boolean rejected = up ? out.blamesBroker() : remote.hasReachedTls() && !remoteAnswered;
+        boolean network =
+                isRemote(by)
+                        && (by.hasTimedOut()
+                                || reason == ReasonCode.KEEP_ALIVE_TIMEOUT
+                                || (reason == null && !rejected));
+        fail(network ? Loss.NETWORK : Loss.ERROR, cause, retryMillis);
     }
 
     private void fail(String cause) {
-        fail(cause, -1);
+        fail(Loss.ERROR, cause, -1);
     }
 
-    private void fail(String cause, long retryMillis) {
+    private void fail(Loss loss, String cause, long retryMillis) {
         if (!closed) {
             end();
-            user.lost(cause, retryMillis);
+            user.lost(loss, cause, retryMillis);
         }
     }
 
@@ -283,6 +349,11 @@ final class Link implements MqttClient.User {
 
     private void end() {
         closed = true;
+        // The next link may be a slower one, which a large window would flood.
+        history.windowBytes =
+                remote.hasTimedOut()
+                        ? ByteWindow.INITIAL_BYTES
+                        : Math.min(remote.window().limit(), 8 * ByteWindow.INITIAL_BYTES);
         out.end();
         in.end();
         late.cancel(false);

@@ -20,7 +20,7 @@ final class LocalEnd {
                         setup.decoding(DecoderLimits.STANDARD_BYTES_MAX),
                         setup.clock(),
                         user);
-        Pipe here = Pipe.connection("bridge-" + setup.name());
+        Pipe here = Pipe.connection("bridge-" + setup.name(), setup.network().allocator());
         here.pipeline().addLast(client);
         here.other().pipeline().addLast(setup.home().newConnection());
         var _ = setup.loop().register(here.other());

@@ -11,17 +11,25 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
+import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.net.listen.channel.LingeringClose;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * #flush}. It holds at most a packet and what one turn reads, and stops reading while paused.
  */
 @OnEventLoop
-final class MqttClient extends ChannelInboundHandlerAdapter {
+final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProbe.Wire {
+    private static final int TLS_RECORD_BYTES = 16 << 10;
     private static final int BUFFER_BYTES_MAX = 64 << 10;
     private static final Pingreq PINGREQ = new Pingreq();
 
@@ -63,6 +72,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
     private final InstantSource clock;
     private final User user;
     private final PacketEncoder encoder;
+    private final ByteWindow window = new ByteWindow();
     private PacketDecoder decoder;
     private ConnackProperties server = ConnackProperties.DEFAULT;
     private @Nullable ChannelHandlerContext context;
@@ -72,6 +82,13 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
     private long bytesToSkip;
     private boolean processing;
     private boolean paused;
+    private boolean withholding;
+    private boolean encrypted;
+    private boolean tlsFailed;
+    private boolean timedOut;
+    private long connectMillis;
+    private long roundTripMillis;
+    private int silentIntervals;
     private boolean heard;
     private boolean closed;
 
@@ -101,8 +118,42 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
     /** The server has accepted the connection. */
     void accepted(ConnackProperties properties) {
+        roundTripMillis = nowMillis() - connectMillis;
         server = properties;
         encoder.peer(properties);
+    }
+
+    @Override
+    public long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(
+                Objects.requireNonNull(context).executor().ticker().nanoTime());
+    }
+
+    @Override
+    public long roundTripMillis() {
+        return roundTripMillis;
+    }
+
+    ByteWindow window() {
+        return window;
+    }
+
+    /** Whether the link can take another message without delaying other packets. */
+    boolean hasRoom() {
+        return !withholding && isWritable() && window.hasRoom();
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    /** Whether a TLS handshake was completed or rejected, which both prove a working network. */
+    boolean hasReachedTls() {
+        return encrypted || tlsFailed;
     }
 
     boolean isWritable() {
@@ -123,8 +174,18 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
             out = channel.alloc().directBuffer();
             unsent = out;
         }
+        int start = out.writerIndex();
         if (encoder.encode(packet, out) == 0) {
             return false;
+        }
+        window.written(out.writerIndex() - start);
+        if (packet instanceof Pingreq) {
+            window.pinged(nowMillis());
+        } else if (packet instanceof Publish publish && publish.qos().acknowledged()) {
+            window.requested(publish.packetId(), nowMillis());
+        } else if (packet instanceof Publish && pings != null && window.needsPing()) {
+            write(PINGREQ);
+            return true;
         }
         if (out.readableBytes() >= BUFFER_BYTES_MAX) {
             flush();
@@ -139,6 +200,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
      *     bit of the protocol level understand: retain flags then stay, and nothing comes back
      */
     void connect(Connect packet, boolean bridge) {
+        connectMillis = nowMillis();
         write(packet);
         ByteBuf out = unsent;
         if (bridge && out != null) {
@@ -152,7 +214,32 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
         flush();
     }
 
+    @Override
+    public int withhold(Runnable write) {
+        flush();
+        withholding = true;
+        write.run();
+        return unsent == null ? 0 : unsent.readableBytes();
+    }
+
+    @Override
+    public void release(int bytes) {
+        if (unsent != null && context != null) {
+            var _ = context.writeAndFlush(unsent.readBytes(bytes), context.voidPromise());
+        }
+    }
+
+    @Override
+    public void releaseAll() {
+        withholding = false;
+        heard = true;
+        flush();
+    }
+
     void flush() {
+        if (withholding) {
+            return;
+        }
         ByteBuf out = unsent;
         unsent = null;
         if (out != null && context != null && !closed) {
@@ -164,23 +251,55 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
     /** Pings the server; one that does not answer within the time is lost. */
     void keepAlive(int seconds) {
-        if (context != null && seconds > 0) {
+        if (context != null && !closed && seconds > 0) {
             // The server waits half as long again as we said.
             pings =
                     context.executor()
-                            .scheduleAtFixedRate(this::ping, seconds, seconds, TimeUnit.SECONDS);
+                            .scheduleAtFixedRate(
+                                    () -> ping(seconds), seconds, seconds, TimeUnit.SECONDS);
             heard = true;
         }
     }
 
-    private void ping() {
-        if (!heard && !paused) {
-            fail("keep-alive timeout");
+    /** A ping waits behind a large message, and no response comes until that has arrived. */
+    private void ping(int seconds) {
+        silentIntervals = heard || paused || withholding ? 0 : silentIntervals + 1;
+        long neededMillis =
+                roundTripMillis + window.transferMillis(encrypted ? TLS_RECORD_BYTES : 0);
+        if (1_000L * seconds * silentIntervals > neededMillis) {
+            timeOut("keep-alive timeout");
             return;
         }
         heard = false;
         write(PINGREQ);
         flush();
+    }
+
+    void timeOut(String cause) {
+        timedOut = true;
+        if (context != null && context.channel().isActive()) {
+            // Or the kernel would keep sending, in competition with the next connection.
+            context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+        fail(cause);
+    }
+
+    /** Whether any byte has arrived since the last call. Only before {@link #keepAlive}. */
+    boolean pollHeard() {
+        boolean any = heard;
+        heard = false;
+        return any;
+    }
+
+    /** Goes in front of TLS, whose records and handshakes take long to arrive on a slow link. */
+    ChannelHandler activityMonitor() {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext from, Object message) {
+                heard = true;
+                from.fireChannelRead(message);
+            }
+        };
     }
 
     /** Handles no more packets, and reads no more, until {@link #resume}. */
@@ -215,7 +334,14 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
         if (channel == null) {
             return;
         }
-        if (last == null || !channel.channel().isWritable()) {
+        if (channel.channel() instanceof Pipe) {
+            // The broker must read the last acknowledgements, or it would repeat their messages.
+            var _ =
+                    channel.writeAndFlush(last == null ? Unpooled.EMPTY_BUFFER : last)
+                            .addListener(ChannelFutureListener.CLOSE);
+            return;
+        }
+        if (last == null || withholding || !channel.channel().isWritable()) {
             if (last != null) {
                 last.release();
             }
@@ -232,11 +358,11 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
             pings.cancel(false);
         }
         if (!processing) {
-            release();
+            releaseInput();
         }
     }
 
-    private void release() {
+    private void releaseInput() {
         if (unread != null) {
             unread.release();
             unread = null;
@@ -269,8 +395,13 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
     /** TLS says best why it could not be set up. */
     @Override
     public void userEventTriggered(ChannelHandlerContext from, Object event) {
-        if (event instanceof SslHandshakeCompletionEvent tls && !tls.isSuccess()) {
-            fail(text(tls.cause()));
+        if (event instanceof SslHandshakeCompletionEvent tls) {
+            encrypted = tls.isSuccess();
+            tlsFailed = tls.cause() instanceof SSLException;
+            connectMillis = nowMillis(); // CONNECT leaves only now
+            if (!encrypted) {
+                fail(text(tls.cause()));
+            }
         }
     }
 
@@ -304,7 +435,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
         } finally {
             processing = false;
             if (closed || unread != null && !unread.isReadable()) {
-                release();
+                releaseInput();
             } else if (unread != null) {
                 unread.discardSomeReadBytes();
             }
@@ -328,6 +459,12 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
             }
             decoder = newDecoder();
             return skip(in, e);
+        }
+        switch (packet) {
+            case Puback ack -> window.answered(ack.packetId(), nowMillis());
+            case Pubrec ack -> window.answered(ack.packetId(), nowMillis());
+            case Pingresp _ -> window.pingAnswered(nowMillis());
+            case null, default -> {}
         }
         if (packet != null) {
             user.received(this, packet);
@@ -369,7 +506,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext from) {
-        fail("the broker closed the connection");
+        fail("the broker or the network closed the connection");
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.OnEventLoop;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelId;
 import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
@@ -29,8 +31,22 @@ final class Pipe extends AbstractChannel {
     private boolean reading;
     private boolean waking;
 
-    private Pipe(LocalAddress address) {
-        super(null);
+    /** Netty's default ID is random, and connections are hashed by it. */
+    private record Id(String asLongText) implements ChannelId {
+        @Override
+        public String asShortText() {
+            return asLongText;
+        }
+
+        @Override
+        public int compareTo(ChannelId other) {
+            return asLongText.compareTo(other.asLongText());
+        }
+    }
+
+    private Pipe(LocalAddress address, ByteBufAllocator allocator) {
+        super(null, new Id(address.id()));
+        config.setAllocator(allocator);
         this.address = address;
     }
 
@@ -40,10 +56,10 @@ final class Pipe extends AbstractChannel {
      * @param name of both ends, for people
      * @return one end; {@link #other} is the other one
      */
-    static Pipe connection(String name) {
+    static Pipe connection(String name, ByteBufAllocator allocator) {
         LocalAddress address = new LocalAddress(name);
-        Pipe one = new Pipe(address);
-        Pipe two = new Pipe(address);
+        Pipe one = new Pipe(address, allocator);
+        Pipe two = new Pipe(address, allocator);
         one.other = two;
         two.other = one;
         return one;

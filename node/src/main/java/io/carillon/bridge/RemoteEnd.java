@@ -12,10 +12,8 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Connects a bridge to the other broker. */
 @OnEventLoop
 final class RemoteEnd {
-    private static final int CONNECT_MILLIS_MAX = 10_000;
 
     private RemoteEnd() {}
 
@@ -45,13 +42,8 @@ final class RemoteEnd {
     static void open(
             Setup setup, ConnectAttempt attempt, MqttClient client, Consumer<String> failed) {
         var _ =
-                new Bootstrap()
-                        .group(setup.loop())
-                        .channel(setup.transport())
-                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .handler(pipeline(attempt, client))
-                        .connect(attempt.address())
+                setup.network()
+                        .connect(setup.loop(), attempt.address(), pipeline(attempt, client))
                         .addListener(
                                 opened -> {
                                     attempt.release();
@@ -67,7 +59,8 @@ final class RemoteEnd {
             protected void initChannel(Channel channel) {
                 SslHandler tls = attempt.newTls(channel.alloc());
                 if (tls != null) {
-                    channel.pipeline().addLast(tls);
+                    tls.setHandshakeTimeoutMillis(0); // the caller has a timeout
+                    channel.pipeline().addLast(client.activityMonitor(), tls);
                 }
                 channel.pipeline().addLast(client);
             }

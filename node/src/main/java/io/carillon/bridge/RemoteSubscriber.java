@@ -44,6 +44,10 @@ final class RemoteSubscriber {
                 all.subList(answered, Math.min(answered + FILTERS_MAX, all.size())));
     }
 
+    boolean isComplete() {
+        return answered == mappings.all().size();
+    }
+
     void answered(Suback suback, Refusals refusals) {
         List<TopicMappings.Passage> asked = next().all();
         for (int i = 0; i < Math.min(asked.size(), suback.reasons().size()); i++) {

@@ -10,26 +10,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one direction that the receiving broker has not accepted yet. They are pipelined
- * until one fails. Then they go one at a time, oldest first, so that a failure has one cause.
+ * The messages of one direction that the receiving broker has not accepted yet. They are pipelined,
+ * as fast as the link takes them, until one fails. Then they go one at a time, oldest first, so
+ * that a failure has one cause.
  */
 @OnEventLoop
 final class RetryWindow {
     /** Copies beyond this are not kept; the sending broker repeats them after a reconnect. */
-    private static final long COPIES_BYTES_MAX = 8 << 20;
+    private static final long COPIES_BYTES_MAX = SendQueue.BYTES_MAX;
 
     private static final long PAUSE_MILLIS = 250;
     private static final long PAUSE_MILLIS_MAX = 5_000;
 
     /** The direction's current connections. */
-    interface Output {
+    interface Output extends CloseProbe.Timer {
+        boolean hasRoom();
+
+        CloseProbe.Wire wire();
+
         /** False if the message was settled without the need for an answer. */
         boolean send(Publish packet, boolean again);
 
         void deadLetter(Publish packet, String reason);
-
-        /** Runs the task unless the connections end first. */
-        void later(long millis, Runnable task);
 
         void reconnect(String cause);
     }
@@ -39,6 +41,7 @@ final class RetryWindow {
 
     private final Set<Integer> sent = new HashSet<>();
     private final Set<Integer> failed = new HashSet<>();
+    private final SendQueue unsent = new SendQueue();
     private final Witnesses witnesses = new Witnesses();
     private final Output output;
     private @Nullable Suspect suspect;
@@ -58,8 +61,7 @@ final class RetryWindow {
             suspect = null;
             witnesses.clear();
         }
-        // One lost connection is an ordinary outage.
-        oneAtATime = suspect != null && suspect.failures() > 1;
+        oneAtATime = suspect != null && suspect.keepsFailing();
         witnessDue &= oneAtATime;
         paused = false;
         if (witnessDue) {
@@ -68,6 +70,11 @@ final class RetryWindow {
     }
 
     void add(Publish packet) {
+        if (!packet.qos().acknowledged()) {
+            unsent.add(packet);
+            drain();
+            return;
+        }
         int id = packet.packetId();
         if (pending.containsKey(id)) {
             return;
@@ -81,8 +88,30 @@ final class RetryWindow {
         if (oneAtATime) {
             resume();
         } else {
-            send(packet);
+            unsent.add(packet);
+            drain();
         }
+    }
+
+    /** Sends what the link has room for. */
+    void drain() {
+        while (!unsent.isEmpty() && output.hasRoom()) {
+            Publish packet = unsent.remove();
+            if (packet.qos().acknowledged()) {
+                send(packet);
+            } else {
+                output.send(packet, false);
+            }
+        }
+    }
+
+    SendQueue unsent() {
+        return unsent;
+    }
+
+    /** Whether the receiving broker is known to close the connection on the oldest message. */
+    boolean blamesBroker() {
+        return suspect != null && suspect.probe.blamesBroker();
     }
 
     void accepted(int id) {
@@ -95,6 +124,14 @@ final class RetryWindow {
             suspect.witnessed();
         }
         resume();
+    }
+
+    /** A repeat that still waits must not follow its PUBREL, or it would count as a new message. */
+    void released(int id) {
+        if (pending.containsKey(id) && !sent.contains(id)) {
+            remove(id);
+            resume();
+        }
     }
 
     /** Stops tracking a message; false if it was not awaiting an answer. */
@@ -118,6 +155,7 @@ final class RetryWindow {
         } else {
             failed.add(id);
             oneAtATime = true;
+            unsent.keepQos0();
             if (failure == Failure.UNCLEAR && oldest() == id) {
                 blame(cause, false);
             } else if (failure == Failure.UNCLEAR && witness) {
@@ -134,17 +172,16 @@ final class RetryWindow {
     long ended(Failure failure, String cause) {
         long millis = -1;
         if (failure != Failure.TEMPORARY && !pending.isEmpty() && sent.contains(oldest())) {
-            boolean known = isSuspect(oldest());
-            Suspect blamed =
-                    blame(
-                            cause,
-                            failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
-            // A witness follows at once, before a full broker can make room.
-            millis = witnessDue ? 0 : known && blamed.isUrgent() ? 2 * PAUSE_MILLIS : -1;
+            millis = endedOnOldest(failure, cause);
         } else if (failure != Failure.TEMPORARY && isWitnessInFlight()) {
+            boolean counts = failure != Failure.CLOSED || suspectOldest().closedOnWitness();
             // A run of poison messages must not cost a long backoff each.
-            millis = witnesses.failed(sent.iterator().next()) ? 4 * PAUSE_MILLIS : -1;
+            millis = !counts || witnesses.failed(sent.iterator().next()) ? 4 * PAUSE_MILLIS : -1;
         }
+        if (suspect != null) {
+            suspect.probe.cancel();
+        }
+        unsent.clear();
         pending.clear();
         sent.clear();
         failed.clear();
@@ -152,12 +189,28 @@ final class RetryWindow {
         return millis;
     }
 
-    private Suspect blame(String cause, boolean isFinal) {
-        Suspect blamed = suspect != null && isSuspect(oldest()) ? suspect : new Suspect(oldest());
+    private long endedOnOldest(Failure failure, String cause) {
+        boolean known = isSuspect(oldest());
+        Suspect oldest = suspectOldest();
+        if (failure == Failure.CLOSED && !oldest.closed(output.wire().nowMillis())) {
+            return oldest.probe.isDue() ? 0 : -1; // a probe begins with a pause of its own
+        }
+        blame(cause, failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
+        // A witness follows at once, before a full broker can make room.
+        return witnessDue ? 0 : known && oldest.isUrgent() ? 2 * PAUSE_MILLIS : -1;
+    }
+
+    private Suspect suspectOldest() {
+        if (suspect == null || !isSuspect(oldest())) {
+            suspect = new Suspect(oldest());
+        }
+        return suspect;
+    }
+
+    private void blame(String cause, boolean isFinal) {
+        Suspect blamed = suspectOldest();
         blamed.failed(cause, isFinal);
-        suspect = blamed;
         witnessDue = blamed.needsWitness() && pending.size() > 1;
-        return blamed;
     }
 
     private void acquit() {
@@ -173,7 +226,8 @@ final class RetryWindow {
                 deadLetter(oldest(), suspect.reason());
             } else if (suspect == null && failed.isEmpty() && !pending.containsValue(null)) {
                 oneAtATime = false;
-                copies().forEach(this::send);
+                copies().forEach(unsent::add);
+                drain();
             } else {
                 Publish next =
                         witnessDue && pending.size() > 1
@@ -182,11 +236,24 @@ final class RetryWindow {
                 witnessDue = false;
                 if (next == null) {
                     refetch();
+                } else if (suspect != null && isSuspect(next.packetId()) && suspect.probe.isDue()) {
+                    probe(suspect.probe, next);
                 } else {
                     send(next);
                 }
             }
         }
+    }
+
+    private void probe(CloseProbe probe, Publish packet) {
+        sent.add(packet.packetId());
+        probe.start(
+                output.wire(),
+                output,
+                () -> {
+                    send(packet);
+                    output.later(0, this::resume); // it may have been settled without being sent
+                });
     }
 
     /** The oldest messages, up to the first one without a copy. */
@@ -211,6 +278,9 @@ final class RetryWindow {
 
     private void send(Publish packet) {
         int id = packet.packetId();
+        if (!pending.containsKey(id)) {
+            return; // settled while it waited, by a response to an earlier transmission
+        }
         sent.add(id);
         if (!output.send(packet, failed.contains(id))) {
             remove(id);

@@ -2,15 +2,15 @@ package io.carillon.bridge;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.DecoderLimits;
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /**
  * The settings that all connections of a bridge share.
  *
  * @param sessionId its client id at this broker
- * @param transport of connections to other brokers, as the event loop has it
  * @param packetBytesMax the largest packet of the other broker that this one takes
  */
 record Setup(
@@ -20,9 +20,14 @@ record Setup(
         TopicMappings in,
         BridgeHost home,
         EventLoop loop,
-        Class<? extends Channel> transport,
+        BridgeNetwork network,
+        RandomGenerator random,
         int packetBytesMax,
         InstantSource clock) {
+
+    long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(loop.ticker().nanoTime());
+    }
 
     String name() {
         return config.name();

@@ -12,7 +12,13 @@ final class Suspect {
     /** The witness may have taken the last free space. */
     private static final int FAILURES_AFTER_WITNESS = 2;
 
+    /** On a bad link, the close that a witness meets may be the network's. */
+    private static final int WITNESS_CLOSES = 5;
+
     final int packetId;
+    final CloseProbe probe = new CloseProbe();
+    private int closes;
+    private int witnessCloses;
     private int failures;
     private int witnessedAt;
     private boolean certain;
@@ -28,12 +34,29 @@ final class Suspect {
         certain = isFinal;
     }
 
+    /** The connection was closed without a reason. Returns true if that counts as a failure. */
+    boolean closed(long nowMillis) {
+        closes++;
+        if (!probe.closed(nowMillis)) {
+            return false;
+        }
+        failures = Math.max(failures, FAILURES_BEFORE_WITNESS - 1); // the earlier probes
+        return true;
+    }
+
+    /** The same while a witness was in flight. */
+    boolean closedOnWitness() {
+        boolean steady = probe.blamesBroker() && !probe.sawNetworkFail();
+        return steady || ++witnessCloses % WITNESS_CLOSES == 0;
+    }
+
     void witnessed() {
         witnessedAt = failures;
     }
 
-    int failures() {
-        return failures;
+    /** One lost connection is an ordinary outage. */
+    boolean keepsFailing() {
+        return failures + closes > 1;
     }
 
     boolean needsWitness() {

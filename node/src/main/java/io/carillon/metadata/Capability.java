@@ -45,6 +45,8 @@ public enum Capability {
     WITHHELD_MESSAGES(FeatureLevel.V3),
     WORK_QUEUE_POLICIES(FeatureLevel.V3),
 
+    /** Older leaders would not count what the queue of a bridge has borrowed. */
+    BRIDGE_DISK_BUDGET(FeatureLevel.V4),
     /** Messages between nodes carry the attempt of a publisher that resends. */
     PUBLISH_ATTEMPTS(FeatureLevel.V4),
     /** Older releases would withhold a Sparkplug certificate that has an author. */

@@ -2,6 +2,7 @@ package io.carillon.node;
 
 import io.carillon.bridge.BridgeHost;
 import io.carillon.bridge.BridgeIdentity;
+import io.carillon.bridge.BridgeNetwork;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
@@ -32,7 +33,8 @@ record BridgeHostAdapter(
         Supplier<ChannelHandler> connections, Shards shards, TopicTrie trie, MessageRouter router)
         implements BridgeHost {
 
-    static Bridges bridges(CarillonConfig config, ClientService clients, Core core) {
+    static Bridges bridges(
+            CarillonConfig config, ClientService clients, Core core, BridgeNetwork network) {
         BridgeHost host =
                 new BridgeHostAdapter(
                         clients.bridgeConnections(
@@ -54,7 +56,8 @@ record BridgeHostAdapter(
                 identity,
                 host,
                 core.ioLoops().all(),
-                core.ioLoops().clientChannel(),
+                network,
+                core.environment().random(),
                 Limits.packets(config),
                 core.time());
     }

@@ -5,6 +5,7 @@ import io.carillon.admin.health.HealthMonitor;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.bridge.Bridges;
+import io.carillon.bridge.TcpNetwork;
 import io.carillon.certificate.CertificateChecks;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
@@ -150,7 +151,7 @@ public final class Broker implements AutoCloseable {
         ConnectionFactory connections = clients.connections();
 
         // What the node tells about itself.
-        Bridges bridges = BridgeHostAdapter.bridges(config, clients, core);
+        Bridges bridges = clients.bridges(new TcpNetwork(ioLoops.clientChannel()));
         Sinks sinks = SinkHostAdapter.sinks(config, core);
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();
@@ -277,7 +278,7 @@ public final class Broker implements AutoCloseable {
         }
         telemetry.ready(certificates::expiries);
 
-        parts.add("bridges", bridges.start());
+        clients.startBridges(bridges, parts);
         clients.join();
         serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();

@@ -3,6 +3,8 @@ package io.carillon.node;
 import io.carillon.auth.Access;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
+import io.carillon.bridge.BridgeNetwork;
+import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AuthConfig;
@@ -105,6 +107,16 @@ public final class ClientService {
         ConnectionFactory own =
                 connections.ofOwn(Limits.bridges(config), Limits.bridgedPackets(config), access);
         return () -> own.newConnection(BRIDGES);
+    }
+
+    /** Creates the node's bridges, for {@link #startBridges}. */
+    public Bridges bridges(BridgeNetwork network) {
+        return BridgeHostAdapter.bridges(config, this, core, network);
+    }
+
+    public void startBridges(Bridges bridges, ShutdownStack parts) {
+        bridges.start();
+        parts.addStep("bridges", () -> bridges.stop(environment.background()));
     }
 
     /** The metrics of the core and its clients. */

@@ -49,10 +49,16 @@ final class ConnectorLimits {
             queues.put(
                     QueueKind.BRIDGE.clientId(bridge.name()),
                     new QueueLimits(
-                            bridge.queueMessagesMax(),
-                            bridge.queueBytesMax(),
-                            dropOldest,
-                            BridgeConfig.INFLIGHT_MAX));
+                                    bridge.queueMessagesMax(),
+                                    bridge.queueBytesMax(),
+                                    dropOldest,
+                                    BridgeConfig.INFLIGHT_MAX)
+                            .with(
+                                    new QueueLimits.Overflow(
+                                            true,
+                                            !bridge.given().queueLimit()
+                                                    && !config.isGiven(MqttKeys.QUEUE_POLICY),
+                                            false)));
         }
         for (SinkConfig sink : connectors.sinks().configs()) {
             QueueLimits limits =

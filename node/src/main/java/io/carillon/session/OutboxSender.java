@@ -30,6 +30,7 @@ public final class OutboxSender {
     final int window;
     private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
     private long inflightBytes;
+    private long inflightBytesMax = Long.MAX_VALUE;
     private @Nullable GrowingWindow growing;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
@@ -63,6 +64,11 @@ public final class OutboxSender {
         }
     }
 
+    /** Limits the window by bytes too. Two messages of any size always fit. */
+    public void limitBytes(long max) {
+        inflightBytesMax = max;
+    }
+
     /** Null until {@link #allowWindow}. */
     public @Nullable GrowingWindow growing() {
         return growing;
@@ -93,6 +99,9 @@ public final class OutboxSender {
      * window is one of messages that are stored, too.
      */
     boolean hasWindow() {
+        if (inflightBytes >= inflightBytesMax && inflight.size() > 1) {
+            return false;
+        }
         if (growing != null && growing.isStored()) {
             return growing.allowsMore(inflight.size(), inflightBytes);
         }

@@ -71,6 +71,16 @@ final class RetryWindowTest {
         }
 
         @Override
+        public boolean hasRoom() {
+            return true;
+        }
+
+        @Override
+        public CloseProbe.Wire wire() {
+            throw new AssertionError("these brokers give a reason, so nothing needs a probe");
+        }
+
+        @Override
         public boolean send(Publish packet, boolean again) {
             return inFlight.add(packet);
         }

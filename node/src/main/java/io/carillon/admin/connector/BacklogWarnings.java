@@ -57,7 +57,10 @@ final class BacklogWarnings {
             return Optional.of("it turns on cleanStart");
         }
         if (next.queueMessagesMax() < Math.min(messages, old.queueMessagesMax())
-                || next.queueBytesMax() < old.queueBytesMax()) {
+                || next.queueBytesMax() < old.queueBytesMax()
+                || (!old.given().queueLimit()
+                        && next.given().queueLimit()
+                        && next.queueMessagesMax() < messages)) {
             return Optional.of("it lowers the queue's limit");
         }
         return outgoing(old)

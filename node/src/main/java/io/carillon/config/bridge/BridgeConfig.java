@@ -22,7 +22,11 @@ public record BridgeConfig(
         int queueMessagesMax,
         long queueBytesMax,
         long retryMillisMax,
-        String stateTopic) {
+        String stateTopic,
+        Given given) {
+    /** Which limits the operator has set. The bridge adapts the others. */
+    public record Given(boolean inflightMax, boolean queueLimit, boolean retryMax) {}
+
     /** The most that {@code inflightMax} can be. */
     public static final int INFLIGHT_MAX = 1_000;
 
@@ -38,7 +42,8 @@ public record BridgeConfig(
                         queueMessagesMax,
                         queueBytesMax,
                         retryMillisMax,
-                        stateTopic)
+                        stateTopic,
+                        given)
                 : this;
     }
 }

@@ -99,14 +99,14 @@ public final class BridgeKeys {
                     "bridges.*.maxInflight",
                     Types.integer(1, BridgeConfig.INFLIGHT_MAX),
                     "500",
-                    "Maximum in-flight QoS 1 and 2 messages in each direction");
+                    "Maximum in-flight QoS 1 and 2 messages in each direction. Unless set, a QoS 2 bridge sends 20 to a broker without a Receive Maximum");
 
     static final Key<Integer> QUEUE_MESSAGES_MAX =
             KEYS.of(
                     "bridges.*.queue.maxMessages",
                     Types.integer(1, 100_000_000),
                     "1000000",
-                    "Maximum messages queued on disk for the remote broker before mqtt.queue.policy applies");
+                    "Maximum messages queued on disk for the remote broker. Unless a limit or mqtt.queue.policy is set, it borrows more from storage.queueBudget");
 
     static final Key<Long> QUEUE_BYTES_MAX =
             KEYS.of(
@@ -120,7 +120,7 @@ public final class BridgeKeys {
                     "bridges.*.maxRetryDelay",
                     Units.millis("1s", "1d"),
                     "1m",
-                    "Maximum reconnect backoff; the first retry is after one second");
+                    "Maximum reconnect backoff, starting at one second. Unless set, an unreachable broker is retried every second");
 
     static final Key<String> STATE_TOPIC =
             KEYS.optional(
@@ -208,7 +208,12 @@ public final class BridgeKeys {
                         get(QUEUE_MESSAGES_MAX, name, values),
                         get(QUEUE_BYTES_MAX, name, values),
                         get(RETRY_MAX, name, values),
-                        stateTopic));
+                        stateTopic,
+                        new BridgeConfig.Given(
+                                values.isGiven(INFLIGHT_MAX.path(name)),
+                                values.isGiven(QUEUE_MESSAGES_MAX.path(name))
+                                        || values.isGiven(QUEUE_BYTES_MAX.path(name)),
+                                values.isGiven(RETRY_MAX.path(name)))));
     }
 
     /** The same at all nodes of a cluster, since the bridge may be at any of them. */

@@ -6,11 +6,13 @@ import io.carillon.record.DisconnectReason;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
+import io.carillon.session.OutboxSender;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.queue.SendScheduler;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * no lock. Fences by number: whatever comes from an older attachment is dropped.
  */
 public final class Attachments {
+    /** A bridge keeps its window in memory until its link has room. */
+    private static final long BRIDGE_WINDOW_BYTES = 8 << 20;
+
     private static final String TAKEN_OVER = "another connection uses this client id";
     private static final String TAKEN_FOR_BROKEN =
             "the cluster has taken this connection for broken; connect again";
@@ -290,6 +295,7 @@ public final class Attachments {
         if (session != null) {
             try {
                 session.attach(request.receiveMaximum());
+                limitWindow(client, session);
             } catch (StorageException e) {
                 disconnect(client);
                 channel.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
@@ -365,8 +371,16 @@ public final class Attachments {
         DurableSession session = client.session;
         if (session != null) {
             session.reattach(request.receiveMaximum()); // its window is sent again
+            limitWindow(client, session);
         }
         goOnline(client);
+    }
+
+    private static void limitWindow(Client client, DurableSession session) {
+        OutboxSender sender = session.outbox().sender();
+        if (sender != null && client.kind() == QueueKind.BRIDGE) {
+            sender.limitBytes(BRIDGE_WINDOW_BYTES);
+        }
     }
 
     /** A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */

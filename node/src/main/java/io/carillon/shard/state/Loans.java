@@ -91,7 +91,9 @@ public final class Loans {
     public boolean mayBorrow(DurableSubscriber queue) {
         Outbox outbox = queue.session().outbox();
         return outbox.limits().overflow().borrows()
-                && queue.kind() == QueueKind.CLIENT
+                && (queue.kind() == QueueKind.CLIENT
+                        || (queue.kind() == QueueKind.BRIDGE
+                                && settings.features().allows(Capability.BRIDGE_DISK_BUDGET)))
                 && budget.exists()
                 && settings.features().allows(Capability.DISK_BUDGET)
                 && outbox.messages() < MESSAGES_MAX

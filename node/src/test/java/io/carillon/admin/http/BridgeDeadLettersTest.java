@@ -143,12 +143,12 @@ final class BridgeDeadLettersTest {
                     "Content-Type: application/json");
             start(other.broker().address("tcp").getPort(), MqttVersion.V5);
             publish(1, "1", "2");
-            awaitOutput("payload:? +2", "bridge dead-letters show b 0-0");
+            awaitOutput(" 2 +0 +0 +0", "bridge list");
             run(0, "", "publish --qos=2 out/job 1");
             run(0, "", "publish --qos=2 out/job 2");
             awaitOutput("retrying a message", "bridge list");
             other.send("DELETE /api/v1/queues/%24queue%2Fq", "");
-            awaitOutput(" 3 +0 +1 +1", "bridge list");
+            awaitOutput(" 4 +0 +0 +0", "bridge list");
         }
     }
 

@@ -19,6 +19,7 @@ import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.random.workload.Bridged;
 import io.carillon.simulation.random.workload.Churn;
 import io.carillon.simulation.random.workload.CompetingStreams;
 import io.carillon.simulation.random.workload.DiskBudget;
@@ -107,6 +108,7 @@ final class Run {
         add(Feature.PROTECTED_QUEUES, () -> LimitedQueues.rejecting(run, clients));
         add(Feature.WORK_QUEUE, () -> new Jobs(run, clients));
         add(Feature.SINK, () -> new Sink(run));
+        add(Feature.BRIDGE, () -> new Bridged(run, clients));
         add(Feature.STREAM, () -> new Streams(run, clients));
         add(Feature.PRESENCE, () -> new Presence(run, clients));
         add(Feature.BROADCASTS, () -> new Fleet(run, clients));

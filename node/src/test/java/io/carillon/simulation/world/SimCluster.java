@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Simulated machines and the network between them. */
 public final class SimCluster {
@@ -18,6 +19,7 @@ public final class SimCluster {
     private final SimMembership membership;
     private int initialFeatureLevel = FeatureLevel.LATEST;
     private int sockets;
+    private @Nullable SimWan wan;
 
     public SimCluster(World world) {
         this.world = world;
@@ -42,6 +44,15 @@ public final class SimCluster {
     /** The default of {@code node.initialFeatureLevel} for later starts. */
     public void initialFeatureLevel(int level) {
         initialFeatureLevel = level;
+    }
+
+    /** For later starts. Without a link, bridges have their queues, but do not run. */
+    public void bridgeOver(SimWan link) {
+        wan = link;
+    }
+
+    public @Nullable SimWan wan() {
+        return wan;
     }
 
     public SimNetwork network() {

@@ -1,5 +1,6 @@
 package io.carillon.simulation.world;
 
+import io.carillon.bridge.Bridges;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.replication.raft.RaftLog;
@@ -58,6 +59,7 @@ public final class SimNode {
     private Core core;
     private ClientService clients;
     private BrokerMetrics metrics;
+    private Bridges bridges;
     private boolean accepting;
     private @Nullable String stopReason = "not started";
 
@@ -122,6 +124,10 @@ public final class SimNode {
             clients = new ClientService(core);
             metrics = clients.counters(counts).build();
             clients.listen(metrics, parts, this::accept);
+            if (cluster.wan() != null) {
+                bridges = clients.bridges(cluster.wan().from(this));
+                clients.startBridges(bridges, parts);
+            }
             clients.join();
         } catch (ConfigException | StartException | ListenException | StorageException e) {
             exit("cannot start: " + e.getMessage(), false);
@@ -306,6 +312,11 @@ public final class SimNode {
 
     public BrokerMetrics metrics() {
         return metrics;
+    }
+
+    /** Null without {@link SimCluster#bridgeOver}. */
+    public Bridges bridges() {
+        return bridges;
     }
 
     /** Null on a standalone node. */

@@ -76,8 +76,12 @@ public final class Baseline {
     }
 
     public void check(Findings findings) {
-        // Each work queue and sink keeps a session for its messages and one for its dead letters.
-        long queues = 2 * Stream.of(Feature.WORK_QUEUE, Feature.SINK).filter(run.plan::has).count();
+        // Each of these keeps a session for its messages and one for its dead letters.
+        long queues =
+                2
+                        * Stream.of(Feature.WORK_QUEUE, Feature.SINK, Feature.BRIDGE)
+                                .filter(run.plan::has)
+                                .count();
         measure()
                 .forEach(
                         (what, now) -> {
@@ -89,6 +93,8 @@ public final class Baseline {
                                                 "subscriptions rows",
                                                 "queue-states rows" ->
                                                 queues;
+                                        // A session keeps the number of its last QoS 2 message.
+                                        case "inbound rows" -> run.plan.has(Feature.BRIDGE) ? 1 : 0;
                                         case "SESSIONS_BYTES" -> queues * 2_000;
                                         default -> 0;
                                     };

@@ -131,6 +131,7 @@ public final class FaultInjector {
             case NARROW_CLIENT_LINK -> narrowLink.getAsBoolean();
             case BROKEN_CLIENT_LINK -> clients.breakLink(millis);
             case STALLED_CLIENT -> clients.stall(millis);
+            case BAD_BRIDGE_LINK -> network.impairBridge(millis);
             case ABANDONED_CONNECT -> clients.abandonConnect();
         };
     }

@@ -3,6 +3,7 @@ package io.carillon.simulation.random.fault;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNetwork;
 import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimWan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,5 +102,26 @@ final class NetworkFaults {
     boolean suspect(SimNode node) {
         run.cluster.membership().evictByMistake(node);
         return outages.note(node + " is evicted from the membership by mistake", 0);
+    }
+
+    /** The link stays as it is until the next such fault, or the end of the run. */
+    boolean impairBridge(long millis) {
+        SimWan link = run.cluster.wan();
+        if (link == null) {
+            return false;
+        }
+        String kind = run.any(List.of("cut", "cut", "down", "slow", "slow", "quota", "silent"));
+        run.trace.add("FAULT the bridge's link:", kind);
+        switch (kind) {
+            case "cut" -> link.cut(0);
+            case "down" -> link.cut(millis);
+            case "slow" ->
+                    link.shape(
+                            run.any(List.of(10, 100, 300, 1_000)),
+                            run.any(List.of(300, 2_500, 8_000, 125_000)));
+            case "quota" -> link.quota(run.any(List.of(1_000L, 50_000L, Long.MAX_VALUE)));
+            default -> link.blackhole();
+        }
+        return true;
     }
 }

@@ -37,6 +37,7 @@ public enum Fault {
     NARROW_CLIENT_LINK(1),
     BROKEN_CLIENT_LINK(1),
     STALLED_CLIENT(1),
+    BAD_BRIDGE_LINK(1),
     /** A client gives up on its CONNECT and retries elsewhere. */
     ABANDONED_CONNECT(1);
 
@@ -56,6 +57,7 @@ public enum Fault {
                     NARROW_CLIENT_LINK,
                     BROKEN_CLIENT_LINK,
                     STALLED_CLIENT,
+                    BAD_BRIDGE_LINK,
                     ABANDONED_CONNECT ->
                     false;
             default -> true;

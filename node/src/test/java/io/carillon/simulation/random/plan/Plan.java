@@ -37,6 +37,7 @@ public record Plan(
                                                 each.name(),
                                                 each == Fault.FINALIZE
                                                                 || each == Fault.SHARD_OUTAGE
+                                                                || each == Fault.BAD_BRIDGE_LINK
                                                                 || each == Fault.PERMISSION_CHANGE
                                                         ? 60
                                                         : faultPercent))

@@ -1,0 +1,123 @@
+package io.carillon.bridge;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Limits a connection's unconfirmed bytes to what keeps its link busy. Any more would wait in
+ * socket buffers, ahead of acknowledgements and pings. A response confirms all bytes up to its
+ * request, so a message that is never acknowledged does not close the window.
+ */
+final class ByteWindow {
+    static final long INITIAL_BYTES = 16 << 10;
+    private static final long BYTES_MIN = 1 << 10;
+    private static final long BYTES_MAX = 8 << 20;
+    private static final long QUEUEING_MILLIS = 500;
+
+    /** 2,400 bit/s, less the headers of TCP and TLS. */
+    private static final double SLOWEST_BYTES_PER_MILLI = 0.24;
+
+    /** Positions count the bytes of the connection. */
+    private record Request(long start, long end, long confirmed, long sentMillis, long limit) {}
+
+    /** By packet identifier; pings have negative numbers. */
+    private final LinkedHashMap<Long, Request> requests = new LinkedHashMap<>();
+
+    private long limit = INITIAL_BYTES;
+    private long written;
+    private long requested;
+    private long confirmed;
+    private long pings;
+    private long pingResponses;
+    private long roundTripMillis = Integer.MAX_VALUE;
+    private double bytesPerMilli;
+
+    long limit() {
+        return limit;
+    }
+
+    /** Continues with the limit of the previous connection. */
+    void startAt(long bytes) {
+        limit = bytes;
+    }
+
+    /** The oldest request does not count, or the link would idle after each large message. */
+    boolean hasRoom() {
+        return requests.isEmpty() || written - requests.firstEntry().getValue().end() < limit;
+    }
+
+    /** Whether so many bytes have no response of their own that a ping should confirm them. */
+    boolean needsPing() {
+        return written - requested >= limit / 2;
+    }
+
+    void written(int bytes) {
+        written += bytes;
+    }
+
+    /** The last packet written expects a response. */
+    void requested(long id, long nowMillis) {
+        requests.putLast(id, new Request(requested, written, confirmed, nowMillis, limit));
+        requested = written;
+    }
+
+    void pinged(long nowMillis) {
+        pings++;
+        requested(-pings, nowMillis);
+    }
+
+    /** A PINGRESP may overtake acknowledgements, or come unasked during a long upload. */
+    void pingAnswered(long nowMillis) {
+        if (pingResponses == pings) {
+            return;
+        }
+        pingResponses++;
+        Map.Entry<Long, Request> oldest = requests.firstEntry();
+        if (oldest != null
+                && oldest.getKey() > 0
+                && nowMillis - oldest.getValue().sentMillis()
+                        < (written - confirmed) / SLOWEST_BYTES_PER_MILLI) {
+            requests.remove(-pingResponses);
+        } else {
+            answered(-pingResponses, nowMillis);
+        }
+    }
+
+    void answered(long id, long nowMillis) {
+        Request request = requests.get(id);
+        if (request != null) {
+            adapt(request, Math.max(1, nowMillis - request.sentMillis()));
+            while (confirmed < request.end()) {
+                confirmed = requests.pollFirstEntry().getValue().end();
+            }
+        }
+    }
+
+    private void adapt(Request request, long millis) {
+        // A delay that persists at the smallest window is the path's, not that of a queue.
+        long smallest = Math.max(BYTES_MIN, request.end() - request.start());
+        boolean minimal = Math.max(limit, request.limit()) <= smallest;
+        roundTripMillis = minimal ? millis : Math.min(roundTripMillis, millis);
+
+        bytesPerMilli = (double) (request.end() - request.confirmed()) / millis;
+        long targetMillis = roundTripMillis * 3 / 2 + QUEUEING_MILLIS;
+        long target = (long) (bytesPerMilli * targetMillis);
+        if (millis <= targetMillis) {
+            // A low rate then means only that there was little to send.
+            target = Math.clamp(target, limit, limit + request.end() - confirmed);
+        }
+        limit = Math.clamp(target, BYTES_MIN, BYTES_MAX);
+    }
+
+    /**
+     * How long a working link may need to deliver the oldest request.
+     *
+     * @param recordBytes how many more bytes the receiver may need before it can decrypt it
+     */
+    long transferMillis(int recordBytes) {
+        Map.Entry<Long, Request> oldest = requests.firstEntry();
+        long end = oldest == null ? confirmed : oldest.getValue().end() + recordBytes;
+        double rate = Math.max(SLOWEST_BYTES_PER_MILLI, bytesPerMilli / 4);
+        return (long) ((Math.min(end, written) - confirmed) / rate);
+    }
+}

@@ -1,0 +1,169 @@
+package io.carillon.bridge;
+
+/**
+ * Finds out whether the broker or the network keeps closing the connection during one message. Both
+ * look the same, but a broker reacts to a packet's header or to its end, while a network fails at
+ * any time. So a probe delays those two, and sees whether the close moves with them.
+ *
+ * <pre>
+ *   IDLE ── header ──▶ HEADER ── all but the last byte ──▶ BODY ── last byte ──▶ COMPLETE
+ * </pre>
+ */
+final class CloseProbe {
+    /** A probe leaves the link idle, so most attempts on a bad link are ordinary ones. */
+    private static final int ORDINARY_ATTEMPTS = 3;
+
+    /** A packet up to this size is sent whole. */
+    private static final int HEADER_BYTES = 256;
+
+    private static final long SLACK_MILLIS = 200;
+    private static final long REACTION_MILLIS_MAX = 10_000;
+    private static final double COINCIDENCE_MAX = 1e-4;
+
+    /** The connection to the receiving broker. */
+    interface Wire {
+        long nowMillis();
+
+        long roundTripMillis();
+
+        /** Holds back all further output. Returns how many bytes the task has written. */
+        int withhold(Runnable write);
+
+        void release(int bytes);
+
+        void releaseAll();
+    }
+
+    interface Timer {
+        /** Runs the task unless the connections end first. */
+        void later(long millis, Runnable task);
+    }
+
+    private enum Stage {
+        OFF,
+        IDLE,
+        HEADER,
+        BODY,
+        COMPLETE
+    }
+
+    // Of the current connection.
+    private Stage stage = Stage.OFF;
+    private long completedMillis;
+    private long windowMillis;
+    private boolean split;
+
+    // Of all connections.
+    private int ordinaryLeft = ORDINARY_ATTEMPTS;
+    private int probes;
+    private long reactionMillis;
+    private long bodyMillis;
+
+    /** Consecutive closes within the window after a header or a last byte. */
+    private int hits;
+
+    private int misses;
+    private int idleWindows;
+    private int idleCloses;
+
+    boolean isDue() {
+        return ordinaryLeft == 0;
+    }
+
+    /** Sends the message that {@code write} encodes, in stages. */
+    void start(Wire wire, Timer timer, Runnable write) {
+        windowMillis = Math.max(wire.roundTripMillis(), reactionMillis) * 3 / 2 + SLACK_MILLIS;
+        // It varies, or a link that always lasts equally long could look like a broker.
+        int windows = blamesBroker() ? 1 : 1 + probes++ % 3;
+        stage = Stage.IDLE;
+        timer.later(
+                windows * windowMillis,
+                () -> {
+                    idleWindows += windows;
+                    sendHeader(wire, timer, wire.withhold(write));
+                });
+    }
+
+    private void sendHeader(Wire wire, Timer timer, int bytes) {
+        split = bytes > HEADER_BYTES;
+        if (!split) {
+            complete(wire);
+            return;
+        }
+        stage = Stage.HEADER;
+        wire.release(HEADER_BYTES);
+        timer.later(
+                windowMillis,
+                () -> {
+                    stage = Stage.BODY;
+                    wire.release(bytes - HEADER_BYTES - 1);
+                    timer.later(bodyMillis + windowMillis, () -> complete(wire));
+                });
+    }
+
+    private void complete(Wire wire) {
+        stage = Stage.COMPLETE;
+        completedMillis = wire.nowMillis();
+        wire.releaseAll();
+    }
+
+    /** The attempt has ended in another way than by a close. */
+    void cancel() {
+        stage = Stage.OFF;
+    }
+
+    /** The connection was closed without a reason. Returns true if the broker did that. */
+    boolean closed(long nowMillis) {
+        int hitsBefore = hits;
+        switch (stage) {
+            case OFF -> ordinaryLeft = Math.max(0, ordinaryLeft - 1);
+            case IDLE -> {
+                idleCloses++;
+                reactionMillis = 0;
+                ordinaryLeft = ORDINARY_ATTEMPTS;
+            }
+            case HEADER -> hits++;
+            case BODY -> {
+                miss();
+                // It may also have been a late reaction to the header.
+                reactionMillis = SLACK_MILLIS * Math.min(misses, 5);
+                bodyMillis = 0;
+                ordinaryLeft = ORDINARY_ATTEMPTS;
+            }
+            case COMPLETE -> closedAfter(nowMillis - completedMillis);
+        }
+        stage = Stage.OFF;
+        return hits > hitsBefore && blamesBroker();
+    }
+
+    private void closedAfter(long millis) {
+        if (millis <= windowMillis) {
+            hits++;
+        } else {
+            miss();
+        }
+        if (!split || bodyMillis > 0) {
+            reactionMillis = Math.min(millis, REACTION_MILLIS_MAX);
+        }
+        if (split && !blamesBroker()) {
+            // The body may still have been in transit: the next last byte waits beyond this close.
+            bodyMillis += windowMillis + millis;
+        }
+    }
+
+    private void miss() {
+        hits = 0;
+        misses++;
+    }
+
+    /** A link that also fails while idle, or has had more chances, needs more hits. */
+    boolean blamesBroker() {
+        double closesPerWindow = (idleCloses + 1.0) / Math.max(1, idleWindows);
+        double chances = (misses + 1.0) * (misses + 1.0);
+        return hits > 0 && StrictMath.pow(closesPerWindow, hits) * chances < COINCIDENCE_MAX;
+    }
+
+    boolean sawNetworkFail() {
+        return idleCloses + misses > 0;
+    }
+}

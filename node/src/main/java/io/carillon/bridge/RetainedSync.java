@@ -1,0 +1,59 @@
+package io.carillon.bridge;
+
+/**
+ * Whether one direction still has to ask for the existing retained messages. Asking again costs a
+ * slow link its time, and an old value may replace a newer one. After SUBACK the sending broker's
+ * session holds them, except for those at QoS 0, which end with the connection.
+ */
+final class RetainedSync {
+    /** A link that never lasts for all of them must still get to its backlog. */
+    private static final int ATTEMPTS_MAX = 3;
+
+    private static final long IN_TRANSIT_MILLIS = 3_000;
+    private static final long DURATION_MILLIS_MAX = 60_000;
+
+    private boolean needed = true;
+    private boolean running;
+    private int attempts;
+    private long subscribedMillis;
+    private long inTransitUntilMillis = Long.MIN_VALUE;
+
+    boolean isNeeded() {
+        return needed;
+    }
+
+    /** An earlier start or another node has done it. */
+    void inherited() {
+        needed = false;
+    }
+
+    /** One of the brokers has a new session. */
+    void restart() {
+        needed = true;
+        attempts = 0;
+    }
+
+    void subscribed(long nowMillis) {
+        running = needed;
+        needed = false;
+        subscribedMillis = nowMillis;
+    }
+
+    void forwardedAtQos0(long nowMillis) {
+        inTransitUntilMillis = nowMillis + IN_TRANSIT_MILLIS;
+    }
+
+    /**
+     * The connections have ended.
+     *
+     * @param unsent whether retained QoS 0 messages were still waiting for the link
+     */
+    void ended(long nowMillis, boolean unsent) {
+        // Later ones are updates, which look the same.
+        boolean early = nowMillis - subscribedMillis < DURATION_MILLIS_MAX;
+        if (running && early && (unsent || nowMillis < inTransitUntilMillis)) {
+            needed = ++attempts < ATTEMPTS_MAX;
+        }
+        running = false;
+    }
+}

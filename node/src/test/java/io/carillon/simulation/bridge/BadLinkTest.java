@@ -1,0 +1,192 @@
+package io.carillon.simulation.bridge;
+
+import static io.carillon.simulation.bridge.Sites.received;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.metrics.Metric;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.history.Published;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Over MQTT 3.1.1 the central broker is like any other: it closes without giving a reason. */
+final class BadLinkTest {
+    private final Sites sites = new Sites();
+
+    @ParameterizedTest
+    @CsvSource({
+        "300, 1000, 1, 100, 500",
+        "2500, 1000, 1, 20, 20000",
+        "2500, 1000, 2, 300, 1000",
+        "8000, 300, 0, 500, 1000",
+        "125000, 300, 1, 200, 100000"
+    })
+    void aBacklogFillsTheLinkAndLetsCommandsPass(
+            int rate, int latency, int qos, int count, int bytes) {
+        sites.link.shape(latency, rate);
+        sites.start("5");
+        long start = sites.world.now();
+        List<Published> backlog = sites.publish("up/a", qos, count, bytes);
+        int seconds = count * (bytes + 40) / rate;
+        sites.world.pass(1_000L * seconds / 2);
+
+        // The central broker holds a command until the bridge's acknowledgement has arrived.
+        List<Published> commands = sites.publish("down/a", 1, 10, 20);
+        sites.awaitAt(sites.device, 5, commands);
+        sites.await(
+                6 + 4 * bytes / rate,
+                () -> sites.central.metrics().value(Metric.IN_FLIGHT_DURABLE) == 0);
+
+        sites.awaitAt(sites.backend, seconds, backlog);
+        assertTrue(sites.world.now() - start < 1_000 * seconds / 0.9);
+        assertEquals(1, sites.link.connections());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 50000", "3.1.1, 50000", "3.1.1, 5000", "3.1.1, 1000000"})
+    void aLinkThatAlwaysBreaksWithinAMessageMakesNoDeadLetter(String protocol, int rate) {
+        sites.link.shape(50, rate);
+        sites.start(protocol);
+        sites.link.quota(50_000);
+        List<Published> sent = sites.publish("up/a", 1, 1, 200_000);
+        sent.addAll(sites.publish("up/a", 1, 5, 100));
+        sites.await(600, () -> sites.link.connections() > 25);
+        sites.link.quota(Long.MAX_VALUE);
+        sites.awaitAt(sites.backend, 80, sent);
+        assertEquals(0, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 3000", "500, 6000"})
+    void neitherDoesALinkThatNeverLastsForIt(int upMin, int upMax) {
+        sites.link.shape(150, 2_000);
+        sites.start("3.1.1");
+        sites.flap(upMin, upMax, 0);
+        List<Published> sent = sites.publish("up/a", 2, 1, 20_000);
+        sent.addAll(sites.publish("up/b", 2, 5, 100));
+        sites.world.pass(300_000);
+        sites.link.shape(1, 0);
+        sites.awaitAt(sites.backend, 30, sent);
+        assertEquals(0, sites.deadLetters());
+    }
+
+    /** The broker closes on the header of a large packet, or after a topic with too many levels. */
+    @ParameterizedTest
+    @CsvSource({
+        "up/a, 100000, false",
+        "up/2/3/4/5/6/7/8/9, 10, false",
+        "up/2/3/4/5/6/7/8/9, 30000, false",
+        "up/a, 100000, true",
+        "up/2/3/4/5/6/7/8/9, 10, true"
+    })
+    void aPoisonMessageBecomesADeadLetter(String topic, int bytes, boolean flaps) {
+        sites.central.set("mqtt.maxPacketSize", "64KiB");
+        sites.central.set("mqtt.maxTopicLevels", "8");
+        sites.link.shape(150, 8_000);
+        sites.start("3.1.1");
+        if (flaps) {
+            sites.flap(5_000, 30_000, 0);
+        }
+        sites.publish(topic, 1, 1, bytes);
+        sites.awaitAt(sites.backend, 180, sites.publish("up/a", 1, 5, 100));
+        assertEquals(1, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "3.1.1, 2"})
+    void aLinkThatIsUpForSecondsIsUsed(String protocol, int qos) {
+        sites.link.shape(100, 8_000);
+        sites.start(protocol);
+        sites.link.cut(20_000);
+        sites.flap(5_000, 5_000, 20_000);
+        // Ten periods carry 400 KB, handshakes included.
+        sites.awaitAt(sites.backend, 250, sites.publish("up/a", qos, 300, 1_000));
+        assertTrue(received(sites.backend).size() <= (qos == 2 ? 300 : 320));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void aReconnectDoesNotRepeatRetainedMessages(String protocol) {
+        sites.start(protocol);
+        List<Published> up = sites.publish("up/retained", 1, 1, 10);
+        List<Published> down = sites.publish("down/retained", 1, 1, 10);
+        sites.flap(3_000, 3_000, 0);
+        sites.await(30, () -> sites.link.connections() > 3);
+        assertEquals(up, received(sites.backend));
+        assertEquals(down, received(sites.device));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "5, 2", "3.1.1, 2"})
+    void aFullSessionAtTheRemoteBrokerDoesNotAffectTheBridge(String protocol, int qos) {
+        sites.central.set("mqtt.queue.maxMessages", "20");
+        sites.link.shape(100, 2_000);
+        sites.start(protocol);
+        Client forgotten =
+                sites.client("forgotten", sites.central).subscribe("up/#", QoS.AT_LEAST_ONCE);
+        forgotten.goOnline();
+        sites.await(5, forgotten::isServed);
+        forgotten.goOffline(Connection.End.DISCONNECT, 1_000_000);
+        if (qos == 2) {
+            sites.flap(1_000, 3_000, 0);
+        }
+        List<Published> sent = sites.publish("up/a", qos, 200, 100);
+        sites.awaitAt(sites.backend, 90, sent);
+        assertEquals(sent, received(sites.backend));
+        assertEquals(0, sites.deadLetters());
+    }
+
+    @Test
+    void aBacklogLargerThanMemoryDoesNotHoldUpAcknowledgements() {
+        sites.link.shape(50, 100_000);
+        sites.start("5");
+        sites.publish("up/a", 1, 220, 100_000);
+        sites.world.pass(3_000);
+        sites.awaitAt(sites.device, 5, sites.publish("down/a", 2, 10, 20));
+        sites.await(10, () -> sites.bridge().in().passed().sum() == 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bridges.b.maxInflight, 5, true",
+        "bridges.b.queue.maxBytes, 1GiB, false",
+        "mqtt.queue.policy, reject-new, false"
+    })
+    void theQueueBorrowsFromTheDiskBudgetUnlessItIsLimited(
+            String key, String value, boolean borrows) {
+        sites.edge.set(key, value);
+        sites.start("5");
+        String id = "$bridge/b";
+        assertEquals(
+                borrows,
+                sites.run
+                        .await(
+                                () ->
+                                        sites.edge
+                                                .core()
+                                                .shards()
+                                                .admin(
+                                                        id,
+                                                        leader ->
+                                                                leader.describe(
+                                                                        List.of(id), _ -> true)))
+                        .getFirst()
+                        .borrows());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "3.1.1, true"})
+    void qos2RespectsMosquittosLimitWhereNoneIsAnnounced(String protocol, boolean limited) {
+        sites.link.shape(1_000, 0);
+        sites.start(protocol);
+        sites.publish("up/a", 2, 50, 10);
+        sites.world.pass(3_500);
+        assertEquals(limited ? 20 : 50, received(sites.backend).size());
+    }
+}
