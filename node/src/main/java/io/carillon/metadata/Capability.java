@@ -53,6 +53,9 @@ public enum Capability {
     SPARKPLUG_AUTHORS(FeatureLevel.V4),
     /** Streams that reject when full, and the stored gap of those that the disk budget cut back. */
     STREAM_RESERVATIONS(FeatureLevel.V4),
+    /** A leader asks a connection's node whether the client still waits for its CONNACK. */
+    CONNECT_PROBES(FeatureLevel.V4),
+    SHARED_TICKET_KEYS(FeatureLevel.V4),
     ;
 
     private final int level;

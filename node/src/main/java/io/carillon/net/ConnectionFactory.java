@@ -88,6 +88,16 @@ public final class ConnectionFactory {
         return new ConnectionAdmin(open);
     }
 
+    /** Whether a new client would have to wait for admission, or be rejected for overload. */
+    public boolean isBacklogged() {
+        return broker.deliveryLoops().refusesClients() || broker.sessions().connectsBacklogged();
+    }
+
+    /** See {@code StalledSockets}. */
+    public boolean evictStalled() {
+        return open.stalled().evictOne();
+    }
+
     /** Connections that are open, accepted or not. */
     public int openConnections() {
         return open.all().size();

@@ -4,10 +4,12 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.connect.ConnectFlow;
 import io.carillon.net.connect.OpenConnections;
+import io.carillon.net.connect.StalledSockets;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.listen.channel.CertificateRevoked;
+import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
 import io.netty.buffer.ByteBuf;
@@ -93,6 +95,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (connection != null && event instanceof CertificateRevoked(String cause)) {
             connection.expel(ReasonCode.NOT_AUTHORIZED, cause);
+        } else if (connection != null && event instanceof HandshakeEvent step) {
+            connection.handshake(step);
+        } else if (connection != null && event instanceof StalledSockets.Evicted) {
+            connection.close(
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "it was slow to send CONNECT while mqtt.maxConnections is reached");
         }
         context.fireUserEventTriggered(event);
     }

@@ -262,7 +262,7 @@ public final class Broker implements AutoCloseable {
                                         config.listeners().values(),
                                         Limits.listeners(config),
                                         ioLoops,
-                                        (listener, _) -> clients.newConnection(listener.name()),
+                                        clients,
                                         Sensors.gateways(
                                                 config,
                                                 core.deliveryLoops(),
@@ -271,6 +271,12 @@ public final class Broker implements AutoCloseable {
                                                 sensorCounts),
                                         listenCounts));
         opened.set(open);
+        if (!open.certificates().isEmpty()) {
+            // Not on the cluster loop, because it may wait for a certificate reload.
+            deployment.shareTicketSecrets(
+                    secrets ->
+                            ioLoops.all().getFirst().execute(() -> open.useTicketSecrets(secrets)));
+        }
         certificates.include(open);
         if (telemetry.page().isPresent()) {
             telemetry.show(

@@ -22,6 +22,7 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.ConnectionHandler;
 import io.carillon.net.connection.Compatibility;
 import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.listen.ConnectionHandlers;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ListenCounts;
@@ -32,6 +33,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +42,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Serves clients on a {@link Core}: their connections, and the order in which a node stops. */
-public final class ClientService {
+public final class ClientService implements ConnectionHandlers {
     /** No listener of the configuration can have that name. */
     private static final ListenerInfo BRIDGES =
             new ListenerInfo(
@@ -100,6 +102,21 @@ public final class ClientService {
     /** The handler of a new channel of the named listener. */
     public ConnectionHandler newConnection(String listener) {
         return connections.newConnection(Objects.requireNonNull(listeners.get(listener)));
+    }
+
+    @Override
+    public ChannelHandler create(ListenerConfig listener, Channel channel) {
+        return newConnection(listener.name());
+    }
+
+    @Override
+    public boolean isBacklogged() {
+        return connections.isBacklogged();
+    }
+
+    @Override
+    public boolean evictStalled() {
+        return connections.evictStalled();
     }
 
     /** Creates the local ends of bridges, which have limits and permissions of their own. */

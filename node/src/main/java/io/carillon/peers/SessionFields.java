@@ -32,6 +32,7 @@ import io.carillon.session.SessionCommand.Flow;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SessionCommand.Recheck;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,8 @@ final class SessionFields {
 
     // From feature level 4 on.
     private static final int TO_SESSION_IN_ATTEMPT = 95;
+    private static final int PROBE = 110;
+    private static final int PROBED = 111;
 
     private static final int RETAIN = 4;
 
@@ -93,7 +96,8 @@ final class SessionFields {
                     out.putNumber(attachment).putFlag(present).putFlag(durable);
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets, clock);
-            case Detached _, SessionMessage.Paused _ -> {}
+            case Detached _, SessionMessage.Paused _, SessionMessage.Probe _ -> {}
+            case SessionMessage.Probed(_, var liveness) -> out.putNumber(liveness.ordinal());
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
             case AuditRequest(_, int shard) -> out.putNumber(shard);
@@ -123,6 +127,8 @@ final class SessionFields {
             case Command(_, SessionCommand.Window _) -> WINDOW;
             case Command(_, SessionCommand.Renew _) -> RENEW;
             case SessionMessage.Paused _ -> PAUSED;
+            case SessionMessage.Probe _ -> PROBE;
+            case SessionMessage.Probed _ -> PROBED;
             case Command(_, Flow _) -> FLOW;
             case Attached _ -> ATTACHED;
             case Refused _ -> REFUSED;
@@ -170,6 +176,11 @@ final class SessionFields {
                     new Command(
                             connection, new SessionCommand.Renew(Principal.from(in), in.getFlag()));
             case PAUSED -> new SessionMessage.Paused(connection);
+            case PROBE -> new SessionMessage.Probe(connection);
+            case PROBED ->
+                    new SessionMessage.Probed(
+                            connection,
+                            Liveness.values()[in.getInt(0, Liveness.values().length - 1)]);
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());

@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
 import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.Liveness;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,12 @@ public sealed interface SessionMessage extends PeerMessage {
      * Refused}.
      */
     record Command(long connection, SessionCommand command) implements ToLeader {}
+
+    /** Asks whether the client still waits for its CONNACK. From feature level 4. */
+    record Probe(long connection) implements ToConnection {}
+
+    /** The response to a {@link Probe}. */
+    record Probed(long connection, Liveness liveness) implements ToLeader {}
 
     /** The client is in. */
     record Attached(long connection, long attachment, boolean sessionPresent, boolean durable)

@@ -189,10 +189,11 @@ public final class DurableSession {
         inbound.reattached();
     }
 
-    /** The client is gone. */
-    public void detach(SessionRow lastRow, long nowMillis, Effects effects) {
+    /** The client is gone; returns the record to store. */
+    public SessionSaved detach(SessionRow lastRow, long nowMillis) {
         outbox.detach();
-        save(lastRow.detached(nowMillis, outbox.sentSeq()), false, effects);
+        row = lastRow.detached(nowMillis, outbox.sentSeq());
+        return new SessionSaved(row, false);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
@@ -90,7 +91,7 @@ final class Leadership {
         this.presence = new Presence(context, outbox);
         this.sessions = new Sessions(context);
         this.messageExpiry = new MessageExpiry(context, sessions.evicted(), scheduler);
-        this.attachments = new Attachments(context, sessions, scheduler, presence);
+        this.attachments = new Attachments(context, sessions, scheduler, presence, this::admit);
         this.commands =
                 new ClientCommands(
                         context, scheduler, sessions.evicted().loadedFanOut(), sessions.holding());
@@ -305,8 +306,12 @@ final class Leadership {
     }
 
     private void admit(AttachRequest request) {
+        admit(request, null);
+    }
+
+    private void admit(AttachRequest request, @Nullable Liveness liveness) {
         try {
-            attachments.attach(request);
+            attachments.attach(request, liveness);
         } catch (RuntimeException e) {
             logUnexpected(e);
             ReasonCode reason =
@@ -388,7 +393,7 @@ final class Leadership {
         try {
             attachments.detach(clientId, attachment, end);
             if (receipt != null) {
-                journal.whenDurable(() -> receipt.done(STORED), () -> fail(receipt));
+                journal.whenPiggybackedDurable(() -> receipt.done(STORED), () -> fail(receipt));
             }
         } catch (RuntimeException e) {
             logUnexpected(e);

@@ -137,6 +137,26 @@ final class AttackTest {
     }
 
     @Test
+    void silentSocketsAtTheConnectionLimit() throws Exception {
+        try (GuardedNode node =
+                        new GuardedNode(
+                                folder, "mqtt.maxConnections=3", "mqtt.connectTimeout=10m");
+                RawConnection connected = node.connect("connected")) {
+            attack(node.address("tcp"), 2, new byte[0]);
+            await().until(() -> node.metric("carillon_connections") == 3);
+
+            await().ignoreExceptions()
+                    .untilAsserted(
+                            () -> {
+                                try (RawConnection newcomer = node.connect("newcomer")) {
+                                    assertServed(newcomer);
+                                }
+                            });
+            assertServed(connected);
+        }
+    }
+
+    @Test
     void connectsThatNeverEnd() throws Exception {
         try (GuardedNode node = new GuardedNode(folder, SOON)) {
             assertTimedOut(node, "tcp", HexFormat.of().parseHex("10ff7f00044d5154540502"));

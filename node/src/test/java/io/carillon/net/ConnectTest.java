@@ -305,7 +305,7 @@ final class ConnectTest {
         broker.sessions.answer(broker.sessions.last());
         broker.settle();
         assertEquals(
-                new FakeSessions.Detached("c", 1, true, -1), broker.sessions.detached.getFirst());
+                new FakeSessions.Detached("c", 1, true, 0), broker.sessions.detached.getFirst());
     }
 
     @Test

@@ -36,6 +36,7 @@ import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose.Matching;
 import io.carillon.shard.api.ShardMessage.Purpose.Member;
@@ -162,6 +163,8 @@ final class PeerCodecTest {
                 new SessionMessage.Command(
                         3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
                 new SessionMessage.Paused(1),
+                new SessionMessage.Probe(1),
+                new SessionMessage.Probed(1, Liveness.GONE),
                 new SessionMessage.Command(3, new SubscribeCommand(1, List.of(), true)),
                 new SessionMessage.Close(1, ReasonCode.SESSION_TAKEN_OVER, "taken over"),
                 new PeerMessage.Publishing(

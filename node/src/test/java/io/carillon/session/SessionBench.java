@@ -138,7 +138,7 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     void detach() {
-        session.detach(session.row(), nowMillis, this);
+        append(session.detach(session.row(), nowMillis));
     }
 
     /** The node stops and starts again; its row says whether a client was connected. */

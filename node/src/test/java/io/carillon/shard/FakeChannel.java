@@ -89,7 +89,7 @@ final class FakeChannel implements ClientChannel {
     }
 
     @Override
-    public boolean holdsPublish() {
+    public boolean delaysWill() {
         return holdsPublish;
     }
 

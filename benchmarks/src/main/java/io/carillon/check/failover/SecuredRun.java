@@ -35,6 +35,7 @@ record SecuredRun(
         logHeap("with devices");
         steady();
         kill();
+        log("connections taken over on the running nodes: " + takeovers());
         generators.request(Request.VERIFY_OFFLINE);
         logHeap("after the kill");
         return generators.passed();
@@ -64,6 +65,17 @@ record SecuredRun(
         TimeUnit.SECONDS.sleep(seconds);
         generators.request(Request.PROBE);
         generators.request(Request.END);
+    }
+
+    private long takeovers() {
+        return (long)
+                nodes.nodes().stream()
+                        .filter(ClusterNode::isAlive)
+                        .mapToDouble(
+                                node ->
+                                        node.metric(
+                                                "carillon_disconnects_total{cause=\"taken-over\"}"))
+                        .sum();
     }
 
     private void spreadLeaders() throws InterruptedException {

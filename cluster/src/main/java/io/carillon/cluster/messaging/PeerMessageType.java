@@ -62,8 +62,11 @@ public final class PeerMessageType {
     /** A request to the leader of a stream's partition. From feature level 3 on. */
     public static final byte STREAM = 21;
 
+    /** A request that exchanges the secrets of TLS session tickets. From feature level 4 on. */
+    public static final byte TICKET_SECRETS = 22;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 22;
+    static final int COUNT = 23;
 
     private PeerMessageType() {}
 }

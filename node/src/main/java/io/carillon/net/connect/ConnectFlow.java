@@ -33,6 +33,7 @@ import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Stage;
 import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
+import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.Timeouts;
 import io.carillon.session.ProtocolViolation;
@@ -55,6 +56,9 @@ import org.slf4j.LoggerFactory;
 public final class ConnectFlow extends Timeouts.Entry implements Stage {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
 
+    /** A DISCONNECT that follows CONNECT later than this is from a client that gave up waiting. */
+    private static final long PIPELINED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final ClientConnection connection;
     private final Broker broker;
     private final OpenConnections open;
@@ -62,15 +66,42 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     private @Nullable Exchange exchange;
     private @Nullable Accepted accepted;
     private boolean counted;
+    private boolean queued;
+    private boolean extended;
+    private long connectNanos;
 
     public ConnectFlow(ClientConnection connection, Broker broker, OpenConnections open) {
         this.connection = connection;
         this.broker = broker;
         this.open = open;
-        connection
-                .deliveryLoop()
-                .timeouts()
-                .set(this, TimeUnit.MILLISECONDS.toNanos(broker.limits().connectTimeoutMillis()));
+        open.stalled().opened(connection.channel());
+        startTimeout();
+    }
+
+    private void startTimeout() {
+        startTimeout(broker.limits().connectTimeoutMillis());
+    }
+
+    private void startTimeout(long millis) {
+        connection.deliveryLoop().timeouts().set(this, TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    @Override
+    public void handshake(HandshakeEvent event) {
+        long timeoutMillis = broker.limits().connectTimeoutMillis();
+        if (event == HandshakeEvent.QUEUED) {
+            queued = true;
+            open.stalled().remove(connection.channel());
+        } else {
+            open.stalled().handshakeStarted(connection.channel(), timeoutMillis);
+        }
+        if (queued) {
+            startTimeout(event.timeoutMillis(timeoutMillis));
+        }
+    }
+
+    private long nowNanos() {
+        return connection.deliveryLoop().loop().ticker().nanoTime();
     }
 
     @Override
@@ -90,6 +121,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         ClientLimits limits = broker.limits();
         NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits, open::assignClientId);
         negotiated = agreed;
+        connectNanos = nowNanos();
+        open.stalled().remove(connection.channel());
         connection.out().version(packet.version());
         connection
                 .out()
@@ -267,7 +300,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 asked.properties().receiveMaximum(),
                                 will,
                                 new LocalClientChannel(
-                                        connection, broker.limits().outboundBytesMax()),
+                                        connection, this, broker.limits().outboundBytesMax()),
                                 0,
                                 broker.features().shards().presence().getAsBoolean()
                                         ? connection.address()
@@ -286,7 +319,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         if (connection.isClosed()) {
             // The client never heard of it: its will is not published.
             broker.sessions()
-                    .execute(agreed.clientId(), attached.attachment(), new Detach(true, -1));
+                    .execute(
+                            agreed.clientId(),
+                            attached.attachment(),
+                            new Detach(true, attached.unheardExpiry()));
             return;
         }
         connection.deliveryLoop().timeouts().clear(this);
@@ -322,6 +358,32 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         }
     }
 
+    @Override
+    public boolean outlivesClient() {
+        return connection.hasPendingPublish()
+                || connection.hasPendingDisconnect()
+                        && nowNanos() - connectNanos < PIPELINED_NANOS_MAX;
+    }
+
+    /**
+     * The client ID stays with another connection. Returns false unless the client has left
+     * messages behind.
+     */
+    boolean publishWithoutSession() {
+        if (!connection.hasPendingPublish()
+                || !connection.isClientGone() && !connection.hasPendingDisconnect()) {
+            return false;
+        }
+        ended(ReasonCode.SUCCESS);
+        new SessionlessStage(
+                        connection,
+                        broker,
+                        Objects.requireNonNull(negotiated),
+                        Objects.requireNonNull(accepted).identity())
+                .start();
+        return true;
+    }
+
     /** Accounts that are renamed, or new, are meant to have what the device had. */
     @Override
     public void refused(ReasonCode reason) {
@@ -337,6 +399,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     protected void timedOut() {
+        if (connection.isClientGone() && !extended) {
+            extended = true; // it cannot retry its pipelined messages
+            startTimeout();
+            return;
+        }
         connection.count(NetCount.CONNECT_TIMEOUTS);
         if (negotiated == null) {
             LOG.info(
@@ -394,8 +461,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     public void ended(ReasonCode reason) {
+        open.stalled().remove(connection.channel());
         connection.deliveryLoop().timeouts().clear(this);
         if (counted && accepted != null) {
+            counted = false;
             open.users().leaves(accepted.identity().userName());
         }
     }

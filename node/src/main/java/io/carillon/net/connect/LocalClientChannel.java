@@ -8,8 +8,11 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.loop.NetCount;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Carries what a shard says to a connection over to its event loop, in order. */
 @AnyThread
@@ -24,14 +27,26 @@ final class LocalClientChannel implements ClientChannel {
     /** What was sent and is not encoded yet. */
     private volatile long underWay;
 
-    LocalClientChannel(ClientConnection connection, int bytesMax) {
+    /** Null once the client has its CONNACK. */
+    private volatile @Nullable ConnectFlow connecting;
+
+    LocalClientChannel(ClientConnection connection, ConnectFlow connecting, int bytesMax) {
+        this.connecting = connecting;
         this.connection = connection;
         this.bytesMax = bytesMax;
     }
 
     @Override
     public void attached(Attached attached) {
-        connection.deliveryLoop().post(() -> connection.attached(attached));
+        connection
+                .deliveryLoop()
+                .post(
+                        () -> {
+                            if (!connection.isClosed()) {
+                                connecting = null;
+                            }
+                            connection.attached(attached);
+                        });
     }
 
     @Override
@@ -62,6 +77,10 @@ final class LocalClientChannel implements ClientChannel {
                 .post(
                         () -> {
                             if (reason == ReasonCode.SESSION_TAKEN_OVER && !connection.isClosed()) {
+                                ConnectFlow flow = connecting;
+                                if (flow != null && flow.publishWithoutSession()) {
+                                    return;
+                                }
                                 connection.count(NetCount.TAKEOVERS);
                             }
                             connection.close(reason, cause);
@@ -74,12 +93,30 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     @Override
-    public boolean holdsPublish() {
-        return connection.holdsPublish();
+    public boolean delaysWill() {
+        return connecting != null || connection.holdsPublish();
+    }
+
+    @Override
+    public boolean probe(Consumer<Liveness> response) {
+        connection.deliveryLoop().post(() -> response.accept(liveness()));
+        return true;
+    }
+
+    private Liveness liveness() {
+        if (isOpen() && canRetry()) {
+            return Liveness.WAITING;
+        }
+        return connection.hasPendingDisconnect() ? Liveness.FINISHED : Liveness.GONE;
     }
 
     @Override
     public boolean isOpen() {
+        return !connection.isClosed();
+    }
+
+    @Override
+    public boolean canRetry() {
         return connection.channel().isOpen();
     }
 

@@ -21,6 +21,7 @@ public final class OpenConnections implements ClientConnection.Registry {
     private final Map<String, ConnectedStage> clients;
     private final DisconnectHistory disconnectHistory;
     private final DenialHistory denials;
+    private final StalledSockets stalled = new StalledSockets();
     private final UserQuota users;
     private final Consumer<String> letIn;
     private final RandomGenerator random;
@@ -59,6 +60,10 @@ public final class OpenConnections implements ClientConnection.Registry {
     public OpenConnections unguarded() {
         return new OpenConnections(
                 all, clients, disconnectHistory, denials, new UserQuota(0), _ -> {}, random);
+    }
+
+    public StalledSockets stalled() {
+        return stalled;
     }
 
     String assignClientId() {

@@ -18,6 +18,7 @@ import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.listen.channel.CertifiedName;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ForwardedRequest;
+import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.net.listen.channel.WebOrigin;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
@@ -269,7 +270,26 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
+    /** Whether the client has closed its socket, and its last packets are still to be processed. */
+    public boolean isClientGone() {
+        return gone != null;
+    }
+
+    public boolean hasPendingPublish() {
+        return input.contains(Input.PUBLISH);
+    }
+
+    public boolean hasPendingDisconnect() {
+        return input.contains(Input.DISCONNECT);
+    }
+
     // What happens to the channel.
+
+    public void handshake(HandshakeEvent event) {
+        if (!closed) {
+            stage.handshake(event);
+        }
+    }
 
     public void received(ByteBuf bytes) {
         if (closed) {
@@ -535,7 +555,7 @@ public final class ClientConnection implements Watcher.Party {
         if (closed || gone != null) {
             return;
         }
-        if (gate.isOpen() || (input.isEmpty() && putBack == null)) {
+        if (gate.isOpen() || (input.isEmpty() && putBack == null) || !stage.outlivesClient()) {
             closeSilently(cause);
         } else {
             gone = cause;

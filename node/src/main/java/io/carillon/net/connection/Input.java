@@ -20,7 +20,8 @@ final class Input {
     /** A bit for each packet type that may overtake others: PUBACK, PUBREC, PUBCOMP and PINGREQ. */
     private static final int URGENT = 1 << 4 | 1 << 5 | 1 << 7 | 1 << 12;
 
-    private static final int DISCONNECT = 14;
+    static final int PUBLISH = 3;
+    static final int DISCONNECT = 14;
     private static final int HEADER_BYTES_MAX = 5;
 
     private final PacketDecoder decoder;
@@ -88,6 +89,22 @@ final class Input {
             }
         }
         return null;
+    }
+
+    /** Whether a whole packet of that type is unread. */
+    boolean contains(int type) {
+        closeView();
+        ByteBuf bytes = unread;
+        if (bytes == null) {
+            return false;
+        }
+        int start = bytes.readerIndex();
+        for (int length; (length = packetBytes(bytes, start)) > 0; start += length) {
+            if (bytes.getUnsignedByte(start) >> 4 == type) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isUrgent(byte first) {

@@ -3,6 +3,7 @@ package io.carillon.net.connection;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
+import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.shard.api.Attached;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,13 @@ public interface Stage {
     default int keepAliveSeconds() {
         return 0;
     }
+
+    /** Whether the pending packets of a client that has just closed its socket are processed. */
+    default boolean outlivesClient() {
+        return true;
+    }
+
+    default void handshake(HandshakeEvent event) {}
 
     /** No more packets in this turn. */
     void turnEnded();

@@ -8,6 +8,8 @@ import io.carillon.net.listen.limit.BusyRefusal;
 import io.carillon.net.listen.proxy.ProxyGate;
 import io.carillon.net.listen.tls.ClientHelloHandler;
 import io.carillon.net.listen.tls.DtlsGate;
+import io.carillon.net.listen.tls.HandshakeGate;
+import io.carillon.net.listen.tls.HandshakeScheduler;
 import io.carillon.net.listen.tls.TlsContext;
 import io.carillon.net.listen.tls.TlsOutcome;
 import io.carillon.net.listen.websocket.WebSocketGate;
@@ -15,9 +17,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
     private final Admission admission;
     private final ConnectionHandlers handlers;
     private final ListenCounts counts;
+    private final Function<EventLoop, HandshakeScheduler> handshakes;
 
     ChannelSetup(
             ListenerConfig listener,
@@ -42,7 +47,9 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
             @Nullable TlsContext tls,
             Admission admission,
             ConnectionHandlers handlers,
-            ListenCounts counts) {
+            ListenCounts counts,
+            Function<EventLoop, HandshakeScheduler> handshakes) {
+        this.handshakes = handshakes;
         this.listener = listener;
         this.proxies = proxies;
         this.tls = tls;
@@ -89,6 +96,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
                 return;
             }
         } else if (tls != null) {
+            pipeline.addLast(new HandshakeGate(handshakes.apply(channel.eventLoop())));
             pipeline.addLast(new ClientHelloHandler(tls));
             pipeline.addLast(new TlsOutcome(tls, counts.tlsFailures()));
         }

@@ -13,4 +13,17 @@ public interface ConnectionHandlers {
      * limit for CONNECT. On the channel's event loop.
      */
     ChannelHandler create(ListenerConfig listener, Channel channel);
+
+    /**
+     * True while new TLS handshakes would only add to the clients that wait for admission. Any
+     * thread.
+     */
+    default boolean isBacklogged() {
+        return false;
+    }
+
+    /** Closes a connection that is overdue with its CONNECT; false if there is none. Any thread. */
+    default boolean evictStalled() {
+        return false;
+    }
 }

@@ -14,6 +14,7 @@ import io.carillon.net.listen.proxy.ProxyGate;
 import io.carillon.net.listen.tls.CrlValidity;
 import io.carillon.net.listen.tls.DtlsContexts;
 import io.carillon.net.listen.tls.DtlsGate;
+import io.carillon.net.listen.tls.HandshakeScheduler;
 import io.carillon.net.listen.tls.TlsContext;
 import io.carillon.net.listen.tls.TlsException;
 import io.carillon.pem.LoadedCertificates;
@@ -26,6 +27,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -34,6 +36,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +67,7 @@ public final class Listeners implements AutoCloseable {
     private final Admission admission;
     private final Admission datagramAdmission;
     private final List<TlsContext> contexts = new ArrayList<>();
+    private final Map<EventLoop, HandshakeScheduler> handshakes = new ConcurrentHashMap<>();
     private final List<FileWatch> watches = new ArrayList<>();
     private final List<Channel> sockets = new ArrayList<>();
     private final List<Channel> datagramSockets = new ArrayList<>();
@@ -80,8 +84,10 @@ public final class Listeners implements AutoCloseable {
         this.handlers = handlers;
         this.datagramHandlers = datagramHandlers;
         this.counts = counts;
-        this.admission = new Admission(limits.connectionsMax(), limits, counts);
-        this.datagramAdmission = new Admission(limits.datagramClientsMax(), limits, counts);
+        this.admission =
+                new Admission(limits.connectionsMax(), limits, counts, handlers::evictStalled);
+        this.datagramAdmission =
+                new Admission(limits.datagramClientsMax(), limits, counts, () -> false);
     }
 
     /**
@@ -118,6 +124,11 @@ public final class Listeners implements AutoCloseable {
     /** The listeners, in their order. */
     public List<BoundListener> bound() {
         return List.copyOf(bound);
+    }
+
+    /** See {@link TlsContext#useTicketSecrets}. */
+    public void useTicketSecrets(List<byte[]> secrets) {
+        contexts.forEach(each -> each.useTicketSecrets(secrets));
     }
 
     /** The validity of the revocation lists in use, by listener name. */
@@ -195,7 +206,13 @@ public final class Listeners implements AutoCloseable {
                 tls,
                 config.type().isDatagram() ? datagramAdmission : admission,
                 handlers,
-                counts);
+                counts,
+                this::handshakesOf);
+    }
+
+    private HandshakeScheduler handshakesOf(EventLoop loop) {
+        return handshakes.computeIfAbsent(
+                loop, _ -> new HandshakeScheduler(loop, handlers::isBacklogged));
     }
 
     private void bind(ListenerConfig config, ChannelSetup setup) throws ListenException {

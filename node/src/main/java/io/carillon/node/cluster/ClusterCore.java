@@ -23,6 +23,7 @@ import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.node.cluster.messaging.AdminProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.RetainedProtocol;
+import io.carillon.node.cluster.messaging.TicketProtocol;
 import io.carillon.node.cluster.messaging.TrafficSender;
 import io.carillon.peers.publish.DeduplicatingLoop;
 import io.carillon.peers.publish.PublishDispatcher;
@@ -44,7 +45,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +166,11 @@ public final class ClusterCore {
     /** Times deliveries across nodes. */
     void timeDeliveries(Ticker ticker, BooleanSupplier enabled) {
         peers.clocks().start(loop, ends.dispatcher(), ticker, enabled);
+    }
+
+    /** Any thread. */
+    void shareTicketSecrets(RandomGenerator random, Consumer<List<byte[]>> listener) {
+        loop.execute(new TicketProtocol(host, random, listener)::start);
     }
 
     /** The numbers of this node as one of several; any thread. */

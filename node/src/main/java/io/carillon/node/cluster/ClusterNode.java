@@ -267,6 +267,11 @@ public final class ClusterNode implements Deployment {
     }
 
     @Override
+    public void shareTicketSecrets(Consumer<List<byte[]>> listener) {
+        core.shareTicketSecrets(environment.random(), listener);
+    }
+
+    @Override
     public OtherNodes others() {
         return core.admin();
     }

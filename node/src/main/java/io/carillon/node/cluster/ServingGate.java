@@ -149,4 +149,9 @@ final class ServingGate implements SessionOwner {
     public @Nullable String fullDisk() {
         return sessions.fullDisk();
     }
+
+    @Override
+    public boolean connectsBacklogged() {
+        return sessions.connectsBacklogged();
+    }
 }

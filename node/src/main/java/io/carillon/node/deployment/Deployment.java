@@ -25,6 +25,7 @@ import io.carillon.topic.TopicTrie;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,12 @@ public interface Deployment extends AutoCloseable {
 
     /** Has all nodes know the same bans; before {@link #join}. */
     void share(Bans bans);
+
+    /**
+     * Reports the cluster's secrets for TLS session tickets whenever they change. A standalone node
+     * leaves the keys to its TLS library.
+     */
+    default void shareTicketSecrets(Consumer<List<byte[]>> listener) {}
 
     /** The other nodes, as the admin API asks them. */
     OtherNodes others();

@@ -213,4 +213,10 @@ public final class ClusterSessions implements SessionOwner {
     public @Nullable String fullDisk() {
         return shards.fullDisk();
     }
+
+    @Override
+    @AnyThread
+    public boolean connectsBacklogged() {
+        return localClients.isBacklogged();
+    }
 }

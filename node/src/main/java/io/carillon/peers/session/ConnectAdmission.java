@@ -1,5 +1,6 @@
 package io.carillon.peers.session;
 
+import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.Collections;
@@ -34,6 +35,7 @@ final class ConnectAdmission {
     private final Consumer<Connection> admit;
     private final LinkedHashMap<Connection, Loop.Timer> queued = new LinkedHashMap<>();
     private final Set<Connection> inFlight = new HashSet<>();
+    private volatile boolean backlogged;
     private boolean watching;
     private int window;
     private int silentTicks;
@@ -61,10 +63,20 @@ final class ConnectAdmission {
             return;
         }
         queued.put(connection, loop.schedule(waitMillisMax, () -> reject(connection)));
+        backlogged = queued.size() >= window;
         watch();
     }
 
+    /** Whether enough CONNECTs are queued to fill the window again. */
+    @AnyThread
+    boolean isBacklogged() {
+        return backlogged;
+    }
+
     private void start(Connection connection) {
+        if (!connection.channel().isOpen()) {
+            return;
+        }
         inFlight.add(connection);
         connection.onAnswer = () -> afterFailover.execute(() -> answered(connection));
         admit.accept(connection);
@@ -84,6 +96,7 @@ final class ConnectAdmission {
             next.getValue().cancel();
             start(next.getKey());
         }
+        backlogged = queued.size() >= window;
     }
 
     private void watch() {
@@ -115,6 +128,10 @@ final class ConnectAdmission {
 
     private void reject(Connection connection) {
         queued.remove(connection);
+        if (!connection.channel().canRetry()) {
+            start(connection); // a rejection would lose its pipelined messages
+            return;
+        }
         connection
                 .channel()
                 .refused(

@@ -28,6 +28,9 @@ final class Connection {
 
     @Nullable LeaderLink link;
 
+    /** Whether a leader may have stored its CONNECT. */
+    boolean sent;
+
     /** The number of the last link to another node that was lost, or 0. */
     long formerNumber;
 

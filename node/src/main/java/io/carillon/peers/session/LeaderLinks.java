@@ -98,6 +98,7 @@ final class LeaderLinks {
                         : new RemoteLeaderLink(peers, leader, connection, newNumber());
         waiting.get(connection.shard()).remove(connection);
         connections.bind(connection, link);
+        connection.sent = true;
         boolean told = connection.isAttached() ? reattach(connection, link) : link.attach();
         if (!told) {
             lose(connection);
@@ -214,6 +215,11 @@ final class LeaderLinks {
                 break;
             }
             Connection next = unlinked.getFirst();
+            // One that may be stored is repeated, so that its will is dropped.
+            if (!next.sent && !next.channel().isOpen()) {
+                forget(next);
+                continue;
+            }
             seek(next);
             if (next.link == null) { // no leader, or its link is full
                 unlinked.addFirst(next);

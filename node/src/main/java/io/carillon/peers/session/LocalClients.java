@@ -21,6 +21,7 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -78,6 +79,13 @@ final class LocalClients implements LocalLeaderLink.Listener {
     void attach(AttachRequest request) {
         int shard = shards.number(request.clientId());
         admissions.get(shard).offer(new Connection(request, links.newNumber(), shard));
+    }
+
+    /** A few shards without a leader must not hold up the clients of the others. */
+    @AnyThread
+    boolean isBacklogged() {
+        return 2 * admissions.stream().filter(ConnectAdmission::isBacklogged).count()
+                > admissions.size();
     }
 
     private void admit(Connection connection) {
@@ -159,11 +167,30 @@ final class LocalClients implements LocalLeaderLink.Listener {
                 }
             }
             case SessionMessage.Paused _ -> connection.channel().paused();
+            case SessionMessage.Probe(long number) -> probe(connection, from, number);
             case Detached _ -> links.forget(connection);
             case Close(_, var reason, var cause) -> {
                 forgetIfUnanswered(connection);
                 connection.channel().close(reason, cause);
             }
+        }
+    }
+
+    private void probe(Connection connection, NodeId leader, long number) {
+        if (!connection.channel().probe(state -> loop.offer(() -> probed(leader, number, state)))) {
+            probed(leader, number, Liveness.WAITING);
+        }
+    }
+
+    private void probed(NodeId leader, long number, Liveness state) {
+        Connection connection = connections.bound(leader, number);
+        boolean sent =
+                peers.tell(
+                        leader,
+                        new SessionMessage.Probed(
+                                number, connection == null ? Liveness.GONE : state));
+        if (!sent && connection != null) {
+            links.lose(connection);
         }
     }
 
@@ -184,6 +211,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
             }
+            case SessionMessage.Probe(long number) -> probed(from, number, Liveness.GONE);
             case Refused _, ToClient _, SessionMessage.Paused _, Detached _ -> {}
         }
     }

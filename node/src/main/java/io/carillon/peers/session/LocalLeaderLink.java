@@ -12,9 +12,11 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +165,18 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     @AnyThread
     public boolean congested() {
         return connection.channel().congested();
+    }
+
+    @Override
+    @AnyThread
+    public boolean probe(Consumer<Liveness> response) {
+        return connection.channel().probe(response);
+    }
+
+    @Override
+    @AnyThread
+    public boolean isOpen() {
+        return connection.channel().isOpen();
     }
 
     private String clientId() {

@@ -11,8 +11,10 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,9 @@ final class RemoteClientChannel implements ClientChannel {
 
     /** 0 until it is known. */
     long attachment;
+
+    /** Gets the response to the pending probe. */
+    @Nullable Consumer<Liveness> onProbed;
 
     /** Whether nobody listens any more. */
     boolean gone;
@@ -77,6 +82,12 @@ final class RemoteClientChannel implements ClientChannel {
 
     String clientId() {
         return clientId;
+    }
+
+    @Override
+    @AnyThread
+    public boolean isRemote() {
+        return true;
     }
 
     @Override
@@ -119,6 +130,17 @@ final class RemoteClientChannel implements ClientChannel {
                         shards.execute(clientId, attachment, SessionCommand.WRITABLE);
                     }
                 });
+    }
+
+    @Override
+    @AnyThread
+    public boolean probe(Consumer<Liveness> response) {
+        loop.execute(
+                () -> {
+                    onProbed = response;
+                    remoteClients.tell(this, new SessionMessage.Probe(number));
+                });
+        return true;
     }
 
     @Override

@@ -65,6 +65,13 @@ final class RemoteClients {
         switch (message) {
             case Attach attach -> attach(from, attach);
             case Reattach reattach -> reattach(from, reattach);
+            case SessionMessage.Probed(long number, var liveness) -> {
+                RemoteClientChannel channel = find(from, number);
+                if (channel != null && channel.onProbed != null) {
+                    channel.onProbed.accept(liveness);
+                    channel.onProbed = null;
+                }
+            }
             case Command(long number, SessionCommand command) -> {
                 RemoteClientChannel channel = known(from, number);
                 if (channel != null) {

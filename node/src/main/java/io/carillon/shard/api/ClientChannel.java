@@ -3,6 +3,7 @@ package io.carillon.shard.api;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A connection, as its shard sees it. The shard calls on its loop; the connection carries the calls
@@ -43,8 +44,16 @@ public interface ClientChannel {
     /** Confirms {@code SessionCommand.Recheck.PAUSE}, in order with {@link #send}. */
     default void paused() {}
 
-    /** True while a received message waits for its batch; closing routes it. Any thread. */
-    default boolean holdsPublish() {
+    /**
+     * True if its will must wait for its detach: a received message waits for its batch, or CONNACK
+     * was not sent. Any thread.
+     */
+    default boolean delaysWill() {
+        return false;
+    }
+
+    /** True if the connection is on another node than the shard. */
+    default boolean isRemote() {
         return false;
     }
 
@@ -53,7 +62,25 @@ public interface ClientChannel {
         return false;
     }
 
-    /** False if the connection is known to be closed. Any thread. */
+    /**
+     * Asks the connection for its client's state; false if it cannot be asked. The response comes
+     * on any thread, or never if a link fails.
+     */
+    default boolean probe(Consumer<Liveness> response) {
+        return false;
+    }
+
+    /**
+     * False if the client has closed its socket, so a rejection would not make it retry. Any
+     * thread.
+     */
+    default boolean canRetry() {
+        return true;
+    }
+
+    /**
+     * False if the connection is known to be closed and has no packets left to process. Any thread.
+     */
     default boolean isOpen() {
         return true;
     }

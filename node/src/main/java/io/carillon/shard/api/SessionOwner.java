@@ -50,6 +50,11 @@ public interface SessionOwner {
     /** The messages of several clients follow, and may wait to share a sync. */
     default void expectBatch(long number) {}
 
+    /** True while CONNECTs queue up for most shards. */
+    default boolean connectsBacklogged() {
+        return false;
+    }
+
     ConsumerLag consumerLag();
 
     /** True while a backlog builds up: publishers whose acknowledgements are slow should pause. */

@@ -12,6 +12,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.outbox.Presence;
@@ -22,6 +23,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.storage.StorageException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,8 @@ public final class Attachments {
     /** A bridge keeps its window in memory until its link has room. */
     private static final long BRIDGE_WINDOW_BYTES = 8 << 20;
 
-    private static final String TAKEN_OVER = "another connection uses this client id";
+    private static final String ABANDONED = "the client did not wait for CONNACK";
+    static final String TAKEN_OVER = "another connection uses this client id";
     private static final String TAKEN_FOR_BROKEN =
             "the cluster has taken this connection for broken; connect again";
 
@@ -40,6 +43,7 @@ public final class Attachments {
     private final Sessions sessions;
     private final SendScheduler scheduler;
     private final TakeoverBarrier barrier;
+    private final ConnectProbes probes;
     private final Presence presence;
     private long lastAttachment;
 
@@ -47,7 +51,12 @@ public final class Attachments {
     private long firstAttachment;
 
     public Attachments(
-            ShardContext shard, Sessions sessions, SendScheduler scheduler, Presence presence) {
+            ShardContext shard,
+            Sessions sessions,
+            SendScheduler scheduler,
+            Presence presence,
+            BiConsumer<AttachRequest, Liveness> probed) {
+        this.probes = new ConnectProbes(shard, probed);
         this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
@@ -68,9 +77,16 @@ public final class Attachments {
     /**
      * CONNECT, authenticated: takes over, resumes or begins the session of this client id
      * [MQTT-3.1.3-2] [MQTT-3.1.4-4] [MQTT3-3.1.3-2] [MQTT3-3.1.4-3].
+     *
+     * @param liveness null unless the connection has been probed
      */
-    public void attach(AttachRequest request) {
-        barrier.asks(request.clientId(), request.caller());
+    public void attach(AttachRequest request, @Nullable Liveness liveness) {
+        long replaced = barrier.asks(request.clientId(), request.caller());
+        if (replaced != 0) {
+            sessions.replacedEnded(replaced, true); // it never got a CONNACK
+            request.channel().close(ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
+            return;
+        }
         Client client = sessions.find(request.clientId());
         if (client != null && !client.kind().acceptsConnection()) {
             request.channel()
@@ -95,6 +111,10 @@ public final class Attachments {
             request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, TAKEN_FOR_BROKEN);
             return;
         }
+        boolean repeated = own != null || client != null && isTransientRetry(client, request);
+        if (!repeated && !mayProceed(client, request, liveness)) {
+            return;
+        }
         boolean resumed =
                 client != null
                         && client.session != null
@@ -109,12 +129,48 @@ public final class Attachments {
             return;
         }
         boolean present = resumed && !isUnheardOf(client, own != null);
-        if (client != null && (own != null || isTransientRetry(client, request))) {
+        if (client != null && repeated) {
             announcedAnew(client);
         } else if (client != null) {
             takeOver(client, resumed);
         }
         begin(request, present, durable, stored);
+    }
+
+    /** Only a client that still waits takes over. If false, the request is held or closed. */
+    private boolean mayProceed(
+            @Nullable Client client, AttachRequest request, @Nullable Liveness liveness) {
+        boolean takesOver = client != null && mayBeConnected(client);
+        if (!request.channel().isOpen()
+                || liveness == Liveness.GONE
+                || liveness == Liveness.FINISHED && takesOver) {
+            request.channel().close(ReasonCode.SESSION_TAKEN_OVER, ABANDONED);
+            return false;
+        }
+        boolean harmful =
+                takesOver
+                        || probes.holds(request.clientId())
+                        || client != null && discardsState(client, request);
+        return liveness != null || !harmful || !probes.hold(request);
+    }
+
+    /** The devices of a dead node return without a probe. */
+    private boolean mayBeConnected(Client client) {
+        SessionRow row = client.row();
+        return isLive(client)
+                && (row == null
+                        || row.caller() == 0
+                        || shard.routeAnnouncer().isThere(row.caller()));
+    }
+
+    /** Whether the CONNECT deletes the session, shortens its life or cancels a delayed will. */
+    private static boolean discardsState(Client client, AttachRequest request) {
+        SessionRow row = client.row();
+        return row != null
+                && row.durable()
+                && (request.cleanStart()
+                        || request.sessionExpirySeconds() < row.expirySeconds()
+                        || row.willDelaySeconds() > 0);
     }
 
     /** A connection without a row has missed the response; it must not wait for its own end. */
@@ -223,6 +279,9 @@ public final class Attachments {
     private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
         presence.disconnected(client.id, DisconnectReason.of(reason));
         ClientChannel old = client.channel;
+        if (old != null && !client.answered && Sessions.willBytes(client) > 0) {
+            sessions.renew(client, client.principal, true); // no CONNACK, so no will
+        }
         SessionRow row = client.row();
         if (isLive(client)) {
             // The old connection ends without DISCONNECT; a delayed will waits for a session that
@@ -239,7 +298,7 @@ public final class Attachments {
                 barrier.unannounced(client.id, row.attachment(), row.caller());
             }
             if (willDue) {
-                sessions.replaced(client, old != null && old.holdsPublish());
+                sessions.replaced(client, old != null && old.delaysWill());
             }
         } else if (resumed && row != null && row.hasWill() && row.willDelaySeconds() == 0) {
             // The former leader stored the end of the connection, but not the will's own row.
@@ -395,12 +454,26 @@ public final class Attachments {
             sessions.replacedEnded(attachment, dropWill);
             return;
         }
+        boolean lazily = mayStoreLazily(client, client.channel, end);
         disconnect(client);
         // Without a reason, it closed before CONNACK or its node is gone.
         DisconnectReason implied =
                 dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
         presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
-        sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
+        sessions.disconnected(client, dropWill, end.sessionExpirySeconds(), lazily);
+    }
+
+    /**
+     * If this node crashes first, another one repeats the detach, or its loss only makes the
+     * session expire later.
+     */
+    private boolean mayStoreLazily(
+            Client client, ClientChannel channel, SessionCommand.Detach end) {
+        boolean dispensable = Sessions.willBytes(client) == 0 && end.sessionExpirySeconds() < 0;
+        return shard.settings().isClustered()
+                && (channel.isRemote() || dispensable)
+                && end.reason() == null // a presence event is committed anyway
+                && shard.journal().takesMore();
     }
 
     /** Whether all nodes have announced their connections. */
@@ -411,6 +484,7 @@ public final class Attachments {
     /** Called about once a second. */
     public void tick() {
         barrier.tick();
+        probes.tick();
     }
 
     /** The connection has another way to this shard: nothing goes by the former one any more. */
@@ -454,6 +528,7 @@ public final class Attachments {
      * be let in have their answer first, if there will be one.
      */
     public void forget(String reason) {
+        probes.rejectAll(ReasonCode.USE_ANOTHER_SERVER, reason);
         for (Client client : List.copyOf(shard.connected())) {
             if (client.answered || !shard.journal().leads()) {
                 sendAway(client, reason);
@@ -474,6 +549,7 @@ public final class Attachments {
      * waits for an answer was refused already.
      */
     public void stop(String reason) {
+        probes.rejectAll(ReasonCode.SERVER_UNAVAILABLE, reason);
         for (Client client : List.copyOf(shard.connected())) {
             ClientChannel channel = client.channel;
             if (client.session != null && channel != null) {

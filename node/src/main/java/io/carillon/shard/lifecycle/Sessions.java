@@ -378,6 +378,13 @@ public final class Sessions implements EvictedSessions.Host {
      * [MQTT-4.1.0-1] [MQTT3-4.1.0-1] [MQTT3-4.1.0-2], or ends [MQTT-4.1.0-2].
      */
     void disconnected(Client client, boolean dropWill, long sessionExpirySeconds) {
+        disconnected(client, dropWill, sessionExpirySeconds, false);
+    }
+
+    /**
+     * @param lazily whether a change that makes no will due may wait for the shard's next record
+     */
+    void disconnected(Client client, boolean dropWill, long sessionExpirySeconds, boolean lazily) {
         SessionRow row = client.row();
         if (row == null) {
             shard.clients().remove(client.id);
@@ -393,7 +400,12 @@ public final class Sessions implements EvictedSessions.Host {
         if (session == null) {
             client.willRow = row.detached(shard.now(), 0);
         } else {
-            session.detach(StoredWills.read(shard, row), shard.now(), effects(client));
+            SessionSaved saved = session.detach(StoredWills.read(shard, row), shard.now());
+            if (lazily && !row.hasWill()) {
+                shard.journal().piggyback(client, saved);
+            } else {
+                shard.journal().append(saved);
+            }
             offlineMembers.add(client);
         }
         expiry.tend(client);
@@ -468,10 +480,10 @@ public final class Sessions implements EvictedSessions.Host {
      * Another connection replaces the client's: its will is due, unless it turns out that the
      * client had said goodbye.
      *
-     * @param holdsPublish the connection has yet to route a message, which precedes the will
+     * @param delaysWill see {@code ClientChannel.delaysWill}
      */
-    void replaced(Client client, boolean holdsPublish) {
-        if (shard.settings().isClustered() || holdsPublish) {
+    void replaced(Client client, boolean delaysWill) {
+        if (shard.settings().isClustered() || delaysWill) {
             SessionRow due = takeWill(client, 0);
             if (due != null) {
                 replacedWills.await(due);

@@ -81,13 +81,18 @@ final class TakeoverBarrier {
         look(clientId, attachment, connection);
     }
 
-    /** A connection asks to be let in: it never heard that a former leader did. */
-    void asks(String clientId, long connection) {
+    /**
+     * A connection repeats its CONNECT. Returns its attachment if a former leader accepted it and
+     * it has been replaced since, or else 0.
+     */
+    long asks(String clientId, long connection) {
         Former former = formers.get(clientId);
         Long attachment = former == null ? null : former.unannounced.remove(connection);
-        if (attachment != null) {
-            ended(clientId, attachment);
+        if (attachment == null) {
+            return 0;
         }
+        ended(clientId, attachment);
+        return attachment;
     }
 
     /**

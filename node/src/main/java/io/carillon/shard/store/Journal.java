@@ -30,6 +30,7 @@ public final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     private static final long PIGGYBACK_MILLIS_MAX = 5_000;
+    private static final long LAZY_MILLIS_MAX = 500;
     private static final long DEFER_MILLIS_MAX = 50;
 
     /** Half of what a session may leave unsettled, so that it does not wait for the timer. */
@@ -47,6 +48,10 @@ public final class Journal {
     private final List<Supplier<ShardRecord>> gathering = new ArrayList<>(2);
 
     private final Map<Object, ShardRecord> piggybacked = new LinkedHashMap<>();
+
+    /** What waits for the record that will carry the piggybacked changes. */
+    private final List<Waiter> lazyWaiters = new ArrayList<>();
+
     private boolean piggybackTimer;
     private boolean sealScheduled;
     private boolean deferring;
@@ -177,6 +182,28 @@ public final class Journal {
         }
     }
 
+    /**
+     * Like {@link #whenDurable}, but includes the piggybacked changes, which may wait half a second
+     * for another record.
+     */
+    public void whenPiggybackedDurable(Runnable durable, Runnable failed) {
+        if (piggybacked.isEmpty()) {
+            whenDurable(durable, failed);
+            return;
+        }
+        long record = appended + 1;
+        if (lazyWaiters.isEmpty()) {
+            loop.schedule(
+                    LAZY_MILLIS_MAX,
+                    () -> {
+                        if (appended < record) {
+                            commitPiggybacked();
+                        }
+                    });
+        }
+        lazyWaiters.add(new Waiter(record, durable, failed));
+    }
+
     /** Makes sure that this turn appends the piggybacked changes. */
     public void commitPiggybacked() {
         if (!piggybacked.isEmpty() && isOpen()) {
@@ -194,7 +221,6 @@ public final class Journal {
         }
         List<ShardRecord> all = new ArrayList<>(piggybacked.values());
         all.add(record);
-        piggybacked.clear();
         return new ShardRecord.Combined(all);
     }
 
@@ -233,6 +259,8 @@ public final class Journal {
 
     /** What waits for records that were not taken will not come. */
     private void failFrom(long record) {
+        waiters.addAll(lazyWaiters);
+        lazyWaiters.clear();
         List<Waiter> failed = waiters.stream().filter(each -> each.upTo() >= record).toList();
         waiters.removeAll(failed);
         failed.forEach(waiter -> waiter.failed().run());
@@ -241,6 +269,8 @@ public final class Journal {
     /** Nothing more becomes durable here, or anywhere: tells all that wait. */
     public void stop() {
         epoch = null;
+        waiters.addAll(lazyWaiters);
+        lazyWaiters.clear();
         List<Waiter> failed = List.copyOf(waiters);
         waiters.clear();
         failed.forEach(waiter -> waiter.failed().run());
@@ -346,6 +376,9 @@ public final class Journal {
         try {
             log.append(shard, fence, withPiggybacked(record));
             appended++;
+            piggybacked.clear();
+            waiters.addAll(lazyWaiters);
+            lazyWaiters.clear();
             if (timedRecord == 0) {
                 timedRecord = appended;
                 timedNanos = System.nanoTime();

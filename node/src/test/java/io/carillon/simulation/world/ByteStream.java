@@ -24,6 +24,12 @@ final class ByteStream {
     private boolean finished;
     private boolean cut;
 
+    /** When the first segment arrived. */
+    long beganAt = Long.MAX_VALUE;
+
+    /** When the FIN or a reset arrived. */
+    long endedAt = Long.MAX_VALUE;
+
     ByteStream(World world, Runnable readable) {
         this.world = world;
         this.readable = readable;
@@ -65,8 +71,10 @@ final class ByteStream {
                     }
                     if (segment.length == 0) {
                         finished = true;
+                        endedAt = world.now();
                     } else {
                         arrived.add(segment);
+                        beganAt = Math.min(beganAt, world.now());
                     }
                     readable.run();
                 });

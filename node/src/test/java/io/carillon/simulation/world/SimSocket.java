@@ -73,7 +73,12 @@ public final class SimSocket {
     public void reset() {
         closing = true;
         blackhole();
-        world.in(world.upTo(3), () -> atServer(SimChannel::reset));
+        world.in(
+                world.upTo(3),
+                () -> {
+                    up.endedAt = world.now();
+                    atServer(SimChannel::reset);
+                });
         world.in(world.upTo(3), this::notifyClosed);
     }
 
@@ -95,6 +100,11 @@ public final class SimSocket {
     public void pauseReading(boolean pause) {
         paused = pause;
         world.in(0, this::receive);
+    }
+
+    /** Whether the network delivered this socket's end before the other's first bytes. */
+    public boolean endedBefore(SimSocket other) {
+        return up.endedAt < other.up.beganAt;
     }
 
     public boolean isOpenAtServer() {

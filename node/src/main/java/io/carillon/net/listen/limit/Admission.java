@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFutureListener;
 import java.net.InetAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class Admission {
     private final int connectionsMax;
     private final AddressQuota addresses;
     private final @Nullable AddressRate rate;
+    private final BooleanSupplier evictStalled;
     private final LongAdder refusals;
     private final LongAdder overRate;
     private final AtomicInteger admitted = new AtomicInteger();
@@ -42,8 +44,14 @@ public final class Admission {
      * Nobody is in yet.
      *
      * @param connectionsMax of all these listeners together
+     * @param evictStalled frees a place, if it can
      */
-    public Admission(int connectionsMax, ListenLimits limits, ListenCounts counts) {
+    public Admission(
+            int connectionsMax,
+            ListenLimits limits,
+            ListenCounts counts,
+            BooleanSupplier evictStalled) {
+        this.evictStalled = evictStalled;
         this.connectionsMax = connectionsMax;
         this.addresses = new AddressQuota(limits.connectionsPerAddressMax(), limits.addresses());
         this.rate = AddressRate.of(limits);
@@ -88,8 +96,11 @@ public final class Admission {
     private boolean enters(Channel channel) {
         boolean free =
                 takePlace(
-                        admitted,
-                        ContinuedChannel.isMarked(channel) ? Integer.MAX_VALUE : connectionsMax);
+                                admitted,
+                                ContinuedChannel.isMarked(channel)
+                                        ? Integer.MAX_VALUE
+                                        : connectionsMax)
+                        || evictStalled.getAsBoolean() && takePlace(admitted, Integer.MAX_VALUE);
         if (free) {
             channel.closeFuture().addListener(admittedClosed);
         }

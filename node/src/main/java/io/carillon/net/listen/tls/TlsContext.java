@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Engines and contexts of BoringSSL are counted and freed with their last user: finalizers would
  * keep each engine until the collector has found it twice. Clients resume sessions by tickets (1.3)
- * or out of the library's cache (1.2).
+ * or out of the library's cache (1.2). A cluster issues tickets for both.
  */
 @AnyThread
 public final class TlsContext implements AutoCloseable {
@@ -48,6 +48,7 @@ public final class TlsContext implements AutoCloseable {
     private volatile SslContext fragmenting;
     private volatile TlsMaterial material;
     private @Nullable SslContext replaced;
+    private List<byte[]> ticketSecrets = List.of();
     private boolean closed;
     private volatile Instant expiry;
 
@@ -131,6 +132,7 @@ public final class TlsContext implements AutoCloseable {
             TlsMaterial read = TlsMaterial.read(config);
             SslContext freshFragmenting = build(config, read, SslProvider.JDK);
             SslContext fresh = build(config, read, fastestProvider());
+            TicketKeys.install(fresh, read, config, ticketSecrets);
             // A loop may be about to use the one in force: it is let go when it is replaced twice.
             ReferenceCountUtil.release(replaced);
             replaced = context;
@@ -151,6 +153,14 @@ public final class TlsContext implements AutoCloseable {
                     listener,
                     e.getMessage());
             return e.getMessage();
+        }
+    }
+
+    /** Issues session tickets under the first secret, and accepts them under all. */
+    public synchronized void useTicketSecrets(List<byte[]> secrets) {
+        if (!closed) {
+            ticketSecrets = secrets;
+            TicketKeys.install(context, material, config, secrets);
         }
     }
 

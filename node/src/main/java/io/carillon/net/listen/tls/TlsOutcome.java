@@ -2,6 +2,7 @@ package io.carillon.net.listen.tls;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ClientAddress;
+import io.carillon.net.listen.channel.HandshakeEvent;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -28,6 +29,7 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
     private final TlsContext tls;
     private final LongAdder failures;
     private @Nullable Future<?> timeout;
+    private boolean queued;
 
     public TlsOutcome(TlsContext tls, LongAdder failures) {
         this.tls = tls;
@@ -36,7 +38,11 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        long millis = tls.handshakeTimeoutMillis();
+        startTimeout(context, tls.handshakeTimeoutMillis());
+    }
+
+    private void startTimeout(ChannelHandlerContext context, long millis) {
+        stopTimeout();
         Runnable late = () -> refuse(context, "handshake timed out after " + millis + "ms");
         timeout = context.executor().schedule(late, millis, TimeUnit.MILLISECONDS);
     }
@@ -48,6 +54,12 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof HandshakeEvent step
+                && timeout != null
+                && (queued || step == HandshakeEvent.QUEUED)) {
+            queued = true;
+            startTimeout(context, step.timeoutMillis(tls.handshakeTimeoutMillis()));
+        }
         if (!(event instanceof SslHandshakeCompletionEvent outcome)) {
             context.fireUserEventTriggered(event);
         } else if (outcome.isSuccess()) {

@@ -1,11 +1,13 @@
 package io.carillon.simulation.random.check;
 
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Options;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.RunContext;
+import java.util.List;
 
 /** Sessions last as long as requested, and the broker ends no connection without a cause. */
 public final class ConnectionCheck {
@@ -67,6 +69,20 @@ public final class ConnectionCheck {
 
     private static void checkEnd(
             RunContext run, Findings findings, Client client, Connection connection) {
+        List<Connection> abandoned =
+                client.connections.subList(0, connection.number).stream()
+                        .filter(other -> !other.wasAccepted() && other.reason == null)
+                        .toList();
+        if (connection.reason == ReasonCode.SESSION_TAKEN_OVER
+                && connection.probed
+                && areDetectable(abandoned, connection)) {
+            findings.report(
+                    Check.ABANDONED_CONNECT,
+                    connection,
+                    "was taken over by an earlier attempt at",
+                    connection.endedAt);
+            return;
+        }
         if (connection.end != Connection.End.BY_BROKER && connection.end != Connection.End.TIMEOUT
                 || connection.impaired
                 || client.options.mayBeDisconnected
@@ -83,21 +99,25 @@ public final class ConnectionCheck {
                         connection.endedAt)) {
             return;
         }
-        boolean afterAbandoned =
-                client.connections.stream()
-                        .anyMatch(
-                                other ->
-                                        other.number < connection.number
-                                                && !other.wasAccepted()
-                                                && other.reason == null
-                                                && other.endedAt
-                                                        > connection.endedAt - AFTERMATH_MILLIS);
+        List<Connection> recent =
+                abandoned.stream()
+                        .filter(other -> other.endedAt > connection.endedAt - AFTERMATH_MILLIS)
+                        .toList();
+        if (!areDetectable(recent, connection)) {
+            return;
+        }
         findings.report(
-                afterAbandoned ? Check.ABANDONED_CONNECT : Check.ISOLATION,
+                recent.isEmpty() ? Check.ISOLATION : Check.ABANDONED_CONNECT,
                 connection,
                 "ended without a fault or limit at",
                 connection.endedAt,
                 connection.end,
                 connection.reason);
+    }
+
+    /** No broker can know that a client has gone while its FIN is still in the network. */
+    private static boolean areDetectable(List<Connection> abandoned, Connection next) {
+        return abandoned.stream()
+                .allMatch(each -> next.probed && each.socket.endedBefore(next.socket));
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.simulation.random.client;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
@@ -46,6 +47,13 @@ public final class Connection implements SimSocket.Listener {
     public final SimSocket socket;
     public final boolean cleanStart;
     public final long openedAt;
+
+    /** Whether the feature level let leaders detect abandoned attempts when it opened. */
+    public final boolean probed;
+
+    /** Whether the broker wrote a CONNACK, which the client may have missed. */
+    public boolean answered;
+
     public long acceptedAt = NEVER;
     public long endedAt = NEVER;
     public boolean sessionPresent;
@@ -82,6 +90,15 @@ public final class Connection implements SimSocket.Listener {
         this.cleanStart = cleanStart;
         number = client.connections.size();
         openedAt = run.now();
+        probed =
+                run.nodes.stream()
+                        .filter(SimNode::isUp)
+                        .allMatch(
+                                each ->
+                                        each.core()
+                                                .metadata()
+                                                .features()
+                                                .allows(Capability.CONNECT_PROBES));
         codec = new ClientCodec(client.options.version, run.world.clock());
         codec.allowTopicAliases(client.options.topicAliases);
         socket = node.connect(this);
@@ -174,6 +191,11 @@ public final class Connection implements SimSocket.Listener {
                     "at",
                     run.now());
         }
+    }
+
+    @Override
+    public void written(byte[] bytes) {
+        answered = true;
     }
 
     @Override

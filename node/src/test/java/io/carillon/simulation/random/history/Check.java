@@ -25,7 +25,7 @@ public enum Check {
     /** A full or corrupt disk costs only its node, which recovers without an operator. */
     DISK_RECOVERY(false),
     /** A CONNECT whose client has given up does not take its session over. */
-    ABANDONED_CONNECT(false),
+    ABANDONED_CONNECT,
     /** A stream's reader is notified of each message that retention took from it. */
     STREAM_GAP(false);
 

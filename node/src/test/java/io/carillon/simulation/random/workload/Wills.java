@@ -37,6 +37,18 @@ public final class Wills implements Workload {
             for (Connection connection : client.connections) {
                 if (connection.will != null && connection.wasAccepted()) {
                     check(findings, client, connection);
+                } else if (connection.will != null
+                        && !connection.answered
+                        && observer.session().inbox.has(connection.will)
+                        && run.timeline.isCalm(
+                                connection.openedAt - AFTERMATH_MILLIS,
+                                connection.endedAt + AFTERMATH_MILLIS)) {
+                    findings.report(
+                            Check.ABANDONED_CONNECT,
+                            connection.will,
+                            "was published although",
+                            connection,
+                            "was never accepted");
                 }
             }
         }

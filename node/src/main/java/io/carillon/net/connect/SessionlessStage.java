@@ -1,0 +1,126 @@
+package io.carillon.net.connect;
+
+import io.carillon.auth.AuthResult.Refused;
+import io.carillon.auth.Identity;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.backpressure.ReadGate;
+import io.carillon.net.backpressure.ReceiveQuota;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.NegotiatedOptions;
+import io.carillon.net.connection.Stage;
+import io.carillon.net.publish.PublishFlow;
+import io.carillon.net.subscribe.TransientLink;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the messages that an authenticated client pipelined before it left, without touching
+ * the session or the current connection of its client ID.
+ */
+@OnEventLoop
+final class SessionlessStage implements Stage {
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final NegotiatedOptions negotiated;
+    private final Identity identity;
+    private final PublishFlow publish;
+    private final boolean disconnects;
+
+    SessionlessStage(
+            ClientConnection connection,
+            Broker broker,
+            NegotiatedOptions negotiated,
+            Identity identity) {
+        this.connection = connection;
+        this.broker = broker;
+        this.negotiated = negotiated;
+        this.identity = identity;
+        this.disconnects = connection.hasPendingDisconnect();
+        // As MQTT 5, because the resends of older clients are ordered by an attachment.
+        Client client =
+                new Client(negotiated.clientId(), MqttVersion.V5, identity, 0, 0, null, false);
+        ReceiveQuota quota =
+                new ReceiveQuota(broker.limits().receiveMaximum(), false, connection.gate());
+        this.publish =
+                new PublishFlow(
+                        connection,
+                        broker,
+                        client,
+                        new TransientLink(connection, broker, client, negotiated, quota),
+                        quota);
+    }
+
+    void start() {
+        connection
+                .decoder()
+                .accepted(negotiated.connect().version(), broker.limits().topicAliasMaximum());
+        connection.stage(this);
+        // No acknowledgement may be sent without a CONNACK.
+        connection.lost("the client did not wait for CONNACK");
+        var _ = connection.channel().close();
+        connection.gate().open(ReadGate.Reason.CONNECTING);
+    }
+
+    @Override
+    public void packet(Packet packet) {
+        publish.releaseHeld();
+        if (packet instanceof Disconnect) {
+            connection.closeSilently("the client disconnected");
+        } else if (packet instanceof Publish message && !isLeftToSession(message)) {
+            if (broker.access().isReplicated() && !broker.access().isCurrent(identity)) {
+                new AccessWait(connection, broker, identity).hold(packet);
+            } else if (broker.access().whyExpelled(identity) instanceof Refused refused) {
+                connection.expel(refused.reason(), refused.cause());
+            } else {
+                publish.publish(message);
+            }
+        }
+    }
+
+    /**
+     * A persistent session retransmits: a second copy would break QoS 2, or restore an old retained
+     * value.
+     */
+    private boolean isLeftToSession(Publish message) {
+        return negotiated.sessionExpirySeconds() > 0
+                && switch (message.qos()) {
+                    case AT_MOST_ONCE -> false;
+                    case AT_LEAST_ONCE -> message.retain() && !disconnects;
+                    case EXACTLY_ONCE -> true;
+                };
+    }
+
+    @Override
+    public void turnEnded() {}
+
+    @Override
+    public void writable() {}
+
+    @Override
+    public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
+        return null;
+    }
+
+    @Override
+    public void ended(ReasonCode reason) {
+        publish.ended();
+    }
+
+    @Override
+    public DisconnectHistory.@Nullable Ending ending(
+            ReasonCode reason, String cause, long nowMillis) {
+        return null;
+    }
+
+    @Override
+    public String clientName() {
+        return negotiated.clientId();
+    }
+}

@@ -1,0 +1,286 @@
+package io.carillon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.cluster.replication.LogStats;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Pingreq;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.net.loop.NetCount;
+import io.carillon.simulation.world.ClientCodec;
+import io.carillon.simulation.world.SimSocket;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Abandoned and pipelined CONNECTs, and what a reconnect writes. */
+class ReconnectTest {
+    private static final String ID = "device";
+    private static final Disconnect DISCONNECT = new Disconnect(ReasonCode.SUCCESS, null);
+
+    private Testbed bed;
+    private Device monitor;
+    private int leader;
+    private int follower;
+
+    private final class Device implements SimSocket.Listener {
+        final ClientCodec codec = new ClientCodec(MqttVersion.V5, bed.clock());
+        final List<Packet> received = new ArrayList<>();
+        final SimSocket socket;
+
+        Device(int node, Packet... packets) {
+            socket = bed.machine(node).connect(this);
+            send(packets);
+        }
+
+        void send(Packet... packets) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            Stream.of(packets).map(codec::encode).forEach(bytes::writeBytes);
+            socket.send(bytes.toByteArray());
+        }
+
+        boolean resumed() {
+            return ((Connack) received.getFirst()).sessionPresent();
+        }
+
+        List<String> topics() {
+            return received.stream()
+                    .filter(Publish.class::isInstance)
+                    .map(each -> ((Publish) each).message().topic().name())
+                    .toList();
+        }
+
+        @Override
+        public void received(byte[] bytes) {
+            codec.decode(bytes, received::add);
+        }
+
+        @Override
+        public void closed() {}
+    }
+
+    private void start(boolean clustered, int shards) {
+        bed =
+                new Testbed(
+                        1,
+                        clustered,
+                        Map.of(
+                                "cluster.shards",
+                                shards,
+                                "cluster.compareEvery",
+                                "1h",
+                                "mqtt.sessions.offlineInMemory",
+                                1_000),
+                        _ -> {});
+        for (int i = 0; i < 30 && !bed.isReady(); i++) {
+            bed.step(1_000);
+        }
+        leader = clustered ? bed.leaderOf(0) : 0;
+        follower = (leader + 1) % bed.size();
+        monitor =
+                new Device(
+                        (leader + 2) % bed.size(),
+                        new Connect(
+                                MqttVersion.V5,
+                                "monitor",
+                                true,
+                                0,
+                                null,
+                                null,
+                                null,
+                                ConnectProperties.DEFAULT),
+                        new Subscribe(
+                                1,
+                                List.of(
+                                        new Subscribe.Request(
+                                                "#", SubscriptionOptions.of(QoS.AT_MOST_ONCE))),
+                                0,
+                                UserProperties.NONE));
+        bed.step(2_000);
+    }
+
+    private static Connect connect(String id, boolean clean) {
+        Will will =
+                new Will(
+                        Message.of(Topic.of("will"), new byte[1]), QoS.AT_LEAST_ONCE, false, 0, -1);
+        return new Connect(
+                MqttVersion.V5,
+                id,
+                clean,
+                0,
+                will,
+                null,
+                null,
+                ConnectProperties.expiringAfter(clean ? 0 : 3_600));
+    }
+
+    private static Publish publish(String topic, QoS qos) {
+        return new Publish(
+                Message.of(Topic.of(topic), new byte[1]),
+                qos,
+                true,
+                false,
+                qos.acknowledged() ? 1 : 0);
+    }
+
+    private Device connected(int node) {
+        Device device = new Device(node, connect(ID, false));
+        bed.step(300);
+        return device;
+    }
+
+    /** The follower reads all of it only after a second. */
+    private void sendLate(Packet... packets) {
+        Device attempt = new Device(follower, packets);
+        bed.machine(follower).pause(1_000);
+        attempt.socket.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAbandonedConnectDoesNotTakeOver(boolean clean) {
+        start(true, 1);
+        sendLate(connect(ID, clean));
+        Device device = connected(leader);
+        bed.step(8_000);
+
+        assertTrue(device.socket.isOpenAtServer());
+        assertEquals(List.of(), monitor.topics());
+    }
+
+    @Test
+    void anAbandonedCleanStartKeepsTheSession() {
+        start(true, 1);
+        connected(leader).send(DISCONNECT);
+        sendLate(connect(ID, true));
+        bed.step(2_000);
+
+        assertTrue(connected(leader).resumed());
+    }
+
+    @Test
+    void aPipelinedCleanStartAndDisconnectDeletesTheSession() {
+        start(true, 1);
+        connected(leader).send(DISCONNECT);
+        sendLate(connect(ID, true), DISCONNECT);
+        bed.step(2_000);
+
+        assertFalse(connected(leader).resumed());
+    }
+
+    @Test
+    void anAbandonedFirstConnectLeavesNoSessionAndNoWill() {
+        start(true, 1);
+        sendLate(connect(ID, false), new Pingreq());
+        bed.step(8_000);
+
+        assertFalse(connected(leader).resumed());
+        assertEquals(List.of(), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @EnumSource(QoS.class)
+    void aLateSensorPublishesWithoutTakingOver(QoS qos) {
+        start(true, 1);
+        sendLate(
+                connect(ID, true),
+                publish("$SYS/x", QoS.AT_MOST_ONCE),
+                publish("reading", qos),
+                DISCONNECT);
+        Device device = connected(leader);
+        bed.step(8_000);
+
+        assertTrue(device.socket.isOpenAtServer());
+        assertEquals(List.of("reading"), monitor.topics());
+        assertEquals(
+                1, bed.node(follower).deliveryLoops().count(NetCount.PUBLISHES_NOT_AUTHORIZED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void overlappingConnectionsOfASensorAllPublish(boolean clustered) {
+        start(clustered, 1);
+        List<String> topics = IntStream.range(10, 50).mapToObj(i -> "reading/" + i).toList();
+        for (int i = 0; i < topics.size(); i++) {
+            new Device(
+                            i % bed.size(),
+                            connect(ID, i < 20),
+                            publish(topics.get(i), QoS.of(i % 2)),
+                            DISCONNECT)
+                    .socket.close();
+            bed.step(i % 7);
+        }
+        bed.step(8_000);
+
+        assertEquals(topics, monitor.topics().stream().sorted().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDisconnectOutlivesTheCrashOfEitherNode(boolean ofLeader) {
+        start(true, 1);
+        connected(follower).send(DISCONNECT);
+        bed.step(50);
+        bed.crash(ofLeader ? leader : follower);
+        bed.step(20_000);
+
+        assertTrue(monitor.socket.isOpenAtServer());
+        assertEquals(List.of(), monitor.topics());
+    }
+
+    @Test
+    void mostDisconnectsNeedNoEntryOfTheirOwn() {
+        start(true, 16);
+        int devices = 200;
+        long entries = total(LogStats::committedEntries);
+        List<Device> fleet = new ArrayList<>();
+        for (int i = 0; i < devices + 8; i++) {
+            if (i < devices) {
+                fleet.add(
+                        new Device(
+                                i % 3,
+                                connect("d" + i, false),
+                                publish("status/" + i, QoS.AT_LEAST_ONCE)));
+            }
+            if (i >= 8) {
+                fleet.get(i - 8).send(DISCONNECT);
+            }
+            bed.step(25);
+        }
+        bed.step(1_000);
+
+        double each = (total(LogStats::committedEntries) - entries) / (double) devices;
+        assertEquals(devices, monitor.topics().size());
+        assertTrue(each < 2.6, each + " entries for a CONNECT, a retained status and a DISCONNECT");
+    }
+
+    private long total(ToLongFunction<LogStats> counter) {
+        return IntStream.range(0, bed.size())
+                .mapToObj(i -> bed.node(i).deployment().logStats())
+                .mapToLong(counter)
+                .sum();
+    }
+}
