@@ -8,11 +8,22 @@ groups:
           severity: critical
         annotations:
           summary: "The store of {{ $labels.node }} has failed"
-          description: "A disk write failed on {{ $labels.node }}. The node stores nothing until it is restarted."
+          description: "A disk write failed on {{ $labels.node }}. The node stores nothing until its disk accepts writes again."
           panel: Storage / Failed stores
           runbook: >-
-            The log names the error. Repair the disk or free space, then restart the node. If its data is corrupt and
-            other nodes have replicas, start it with an empty node.dataDir to rebuild it.
+            The log names the error. Free space or repair the disk; the node then reopens its store automatically.
+
+      - alert: CarillonStoreCorrupt
+        expr: carillon_store_corrupt == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "Corrupt data on {{ $labels.node }}"
+          description: "{{ $labels.node }} has found corrupt data in its store, or was just rebuilt because of it."
+          panel: Storage / Failed stores
+          runbook: >-
+            The log names the file; check the disk. A healthy quorum rebuilds the node automatically.
+            Without one, restore a backup.
 
       - alert: CarillonDiskFull
         expr: carillon_disk_free_bytes < carillon_disk_free_min_bytes
@@ -21,7 +32,7 @@ groups:
           severity: critical
         annotations:
           summary: "The disk of {{ $labels.node }} is full"
-          description: "Only {{ $value | humanize1024 }}B are free, so {{ $labels.node }} rejects messages that must be stored (storage.diskFreeMin)."
+          description: "Only {{ $value | humanize1024 }}B are free on {{ $labels.node }} (storage.diskFreeMin). Messages are rejected unless a quorum has space."
           panel: Storage / Free disk
           runbook: >-
             Free space or enlarge the disk; the node resumes automatically. carillon_store_bytes shows the broker's disk

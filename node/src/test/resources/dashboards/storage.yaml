@@ -5,7 +5,7 @@ rows:
     panels:
       - stat: Failed stores
         help: Nodes that reject writes after a storage failure. See their logs for the cause.
-        query: sum(carillon_store_failed{$on})
+        query: sum(clamp_max(carillon_store_failed{$on} + carillon_store_corrupt{$on}, 1) or carillon_store_failed{$on})
         steps: {0: green, 1: red}
       - stat: Lowest disk headroom
         help: Space left on the fullest disk before messages are rejected (storage.diskFreeMin).

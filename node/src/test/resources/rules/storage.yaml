@@ -16,6 +16,20 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonStoreFailed", alertstate="firing", node="a", severity="critical"}', value: 1}
 
+  - name: a corrupt store
+    interval: 1m
+    input_series:
+      - series: carillon_store_corrupt{node="a"}
+        values: 0x5 1x5
+    promql_expr_test:
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonStoreCorrupt", alertstate="firing", node="a", severity="critical"}', value: 1}
+
   - name: a disk that fills, and then is full
     interval: 5m
     input_series:

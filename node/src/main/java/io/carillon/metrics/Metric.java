@@ -279,6 +279,10 @@ public enum Metric {
             GAUGE,
             "store.failed",
             "1 after the store has failed and rejects writes; see the log for the cause"),
+    STORE_CORRUPT(
+            GAUGE,
+            "store.corrupt",
+            "1 while the store has corrupt data, during its rebuild, and until 15 minutes after that began"),
     STORE_BYTES(GAUGE, "store.bytes", "Disk usage of the store, including its write-ahead log"),
     STORE_TABLE_BYTES(GAUGE, "store.table.bytes", "Size of the store's table (SST) files"),
     STORE_MEMORY_BYTES(

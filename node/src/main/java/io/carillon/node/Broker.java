@@ -47,8 +47,10 @@ import io.carillon.node.telemetry.Telemetry;
 import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.sink.Sinks;
 import io.carillon.storage.Store;
+import io.carillon.storage.rocks.CompactionGuard;
 import io.carillon.storage.rocks.RocksStore;
 import io.carillon.storage.rocks.SpaceReclaimer;
+import io.carillon.storage.rocks.TableScrubber;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,7 @@ public final class Broker implements AutoCloseable {
     private Optional<InetSocketAddress> httpAddress = Optional.empty();
     private Optional<AdminApi.Addresses> adminAddresses = Optional.empty();
     private String stored = "";
+    private CompletableFuture<StoreRecovery.Restart> restart = new CompletableFuture<>();
     private Runnable decommission = () -> {};
     private CompletableFuture<Void> serving = new CompletableFuture<>();
     private CompletableFuture<String> over = new CompletableFuture<>();
@@ -109,16 +112,7 @@ public final class Broker implements AutoCloseable {
      * @throws io.carillon.storage.StorageException if its data cannot be used, likewise
      */
     public static Broker start(EffectiveConfig config) throws StartException {
-        return start(config, () -> 0);
-    }
-
-    /**
-     * The same, in a process with a log of its own.
-     *
-     * @param logLinesLost how many lines the log has left out
-     */
-    static Broker start(EffectiveConfig config, LongSupplier logLinesLost) throws StartException {
-        return new Broker(config, () -> Core.storeOnDisk(config.config()), logLinesLost);
+        return new Broker(config, () -> Core.storeOnDisk(config.config()), () -> 0);
     }
 
     /**
@@ -141,6 +135,7 @@ public final class Broker implements AutoCloseable {
         ListenCounts listenCounts = new ListenCounts();
         Core core = Core.start(effective, environment, parts, listenCounts.refusals());
         stored = core.stored();
+        core.recovery().ifPresent(recovery -> restart = recovery.restart());
         Deployment deployment = core.deployment();
         decommission = deployment::decommissionIfRemoved;
         core.readiness().watchCluster(deployment::problems);
@@ -180,6 +175,8 @@ public final class Broker implements AutoCloseable {
         if (core.store() instanceof RocksStore disk) {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
             parts.add("space reclaimer", SpaceReclaimer.start(disk));
+            parts.add("compaction guard", CompactionGuard.start(disk));
+            parts.add("scrubber", TableScrubber.start(disk));
             StoreMetrics.count(counted, disk);
             counted.read(
                     Metric.DISK_BACKUP_BYTES,
@@ -361,6 +358,11 @@ public final class Broker implements AutoCloseable {
      */
     public CompletableFuture<Void> serving() {
         return serving;
+    }
+
+    /** Completes when a restart would repair the store. */
+    CompletableFuture<StoreRecovery.Restart> restart() {
+        return restart;
     }
 
     /** Completes with a reason if the node has to stop, since the cluster does without it. */

@@ -149,6 +149,12 @@ public final class ClientService implements ConnectionHandlers {
         LoginMetrics.count(counted, core.access().logins());
         core.diskGuard()
                 .ifPresent(disk -> StoreMetrics.count(counted, core.store(), disk, core.shards()));
+        core.recovery()
+                .ifPresent(
+                        store ->
+                                counted.read(
+                                        Metric.STORE_CORRUPT,
+                                        () -> store.reportsCorruption() ? 1 : 0));
         return counted;
     }
 

@@ -46,8 +46,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +65,7 @@ public record Core(
         CarillonConfig config,
         Environment environment,
         Optional<DiskGuard> diskGuard,
+        Optional<StoreRecovery> recovery,
         Store store,
         String stored,
         TimeOfDay time,
@@ -224,15 +223,27 @@ public record Core(
                                             config,
                                             volume.get(),
                                             environment,
-                                            store::diskBytes,
+                                            store,
                                             shards,
                                             readiness)));
         }
-        parts.add("store watch", watchStore(store, readiness, ioLoops));
+        Optional<StoreRecovery> recovery =
+                volume.map(
+                        disk ->
+                                parts.add(
+                                        "store recovery",
+                                        new StoreRecovery(
+                                                store,
+                                                disk,
+                                                deployment,
+                                                readiness,
+                                                shards.diskSpace()::hasRoom,
+                                                environment)));
         return new Core(
                 config,
                 environment,
                 diskGuard,
+                recovery,
                 store,
                 stored,
                 time,
@@ -275,19 +286,6 @@ public record Core(
                 poisonTopics,
                 time,
                 Features.clients(config, shards.features()));
-    }
-
-    private static AutoCloseable watchStore(Store store, Readiness readiness, IoLoops loops) {
-        Runnable check =
-                () -> {
-                    String failure = store.failure();
-                    if (failure != null) {
-                        readiness.notReady("store", failure);
-                    }
-                };
-        ScheduledFuture<?> checks =
-                loops.group().scheduleAtFixedRate(check, 0, 1, TimeUnit.SECONDS);
-        return () -> checks.cancel(false);
     }
 
     private static Deployment deployment(

@@ -17,10 +17,8 @@ import java.security.Security;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CancellationException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -131,7 +129,16 @@ public final class Main {
                                 LOG.warn(
                                         "{} contains secrets and is world-readable: chmod o-r it",
                                         file));
-        CompletableFuture<Broker> started = new CompletableFuture<>();
+        NodeSupervisor node =
+                new NodeSupervisor(
+                        effective,
+                        () -> Core.storeOnDisk(config),
+                        logging::lost,
+                        broker -> {
+                            Future<?> limit = limitShutdown(config, process);
+                            broker.close();
+                            limit.cancel(false);
+                        });
         AtomicInteger status = new AtomicInteger();
         ReadyLine ready = new ReadyLine(process::say);
         // Before the start, so that a signal during it waits for its end and finds all in order.
@@ -139,40 +146,37 @@ public final class Main {
                 new Thread(
                         () -> {
                             ready.withdraw();
-                            stop(started, config, logging, status.get());
+                            stop(node, config, logging, status.get());
                         },
                         "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            Broker broker = Broker.start(effective, logging::lost);
-            started.complete(broker);
-            hangup.deliverTo(broker::reload);
-            broker.stopReason()
-                    .thenAccept(
-                            reason -> {
-                                ready.withdraw();
-                                end(reason, process, status);
+            hangup.deliverTo(node::reload);
+            Optional<String> expelled =
+                    node.run(
+                            broker -> {
+                                ready.print(
+                                        "carillon ready in "
+                                                + millisSinceStart()
+                                                + " ms: "
+                                                + broker.summary());
+                                ServiceManager.notifyReady();
                             });
-            awaitServing(broker);
-            ready.print("carillon ready in " + millisSinceStart() + " ms: " + broker.summary());
-            ServiceManager.notifyReady();
+            if (expelled.isPresent()) { // a service manager may start it again
+                process.fail("carillon is stopping: " + expelled.get());
+                fail(status);
+            }
         } catch (StartException | StorageException e) {
-            if (started.cancel(false)) { // else it runs, and the log is closed after it
+            if (node.current().isEmpty()) { // else it runs, and the log is closed after it
                 logging.close();
             }
             process.fail("carillon cannot start: " + e.getMessage());
             fail(status);
         } catch (RuntimeException | Error e) { // a bug: no thread that runs may keep the process
-            started.cancel(false);
+
             process.fail("carillon cannot start, which is a bug; please report it:", e);
             fail(status);
         }
-    }
-
-    /** The node's cluster does without it: a supervisor may start it again. */
-    private static void end(String reason, ProcessLines process, AtomicInteger status) {
-        process.fail("carillon is stopping: " + reason);
-        Thread.ofPlatform().name("end").start(() -> fail(status));
     }
 
     /** Ends with 1, also if the node runs already and is stopped first. */
@@ -181,50 +185,41 @@ public final class Main {
         System.exit(1);
     }
 
-    private static void awaitServing(Broker broker) throws StartException {
-        try {
-            broker.serving().join();
-        } catch (CompletionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new StartException(String.valueOf(cause.getMessage()));
-        }
-    }
-
     /**
      * Runs as the process ends; without the halt its status would be that of the signal.
      *
      * @param status the one to end with
      */
     private static void stop(
-            CompletableFuture<Broker> started, CarillonConfig config, Logging logging, int status) {
-        if (status == 0 && started.state() == Future.State.SUCCESS) {
-            started.join().decommissionIfRemoved();
+            NodeSupervisor node, CarillonConfig config, Logging logging, int status) {
+        if (status == 0) {
+            node.current().ifPresent(Broker::decommissionIfRemoved);
         }
-        long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
-        Thread.ofPlatform()
-                .daemon()
-                .name("stop-limit")
-                .start(() -> haltAfter(timeoutMillis, logging.process()));
-        try {
-            Broker broker = started.join();
-            LOG.info("carillon is stopping");
-            broker.close();
-            LOG.info("carillon has stopped");
-        } catch (CancellationException e) {
+        var _ = limitShutdown(config, logging.process());
+        Optional<Broker> broker = node.stop();
+        if (broker.isEmpty() && status != 0) {
             return; // it did not start, and ends with the status that says so
         }
+        LOG.info("carillon is stopping");
+        broker.ifPresent(Broker::close);
+        LOG.info("carillon has stopped");
         logging.close();
         System.out.flush();
         Runtime.getRuntime().halt(status);
     }
 
-    private static void haltAfter(long millis, ProcessLines process) {
-        try {
-            // Nobody counts down: this is a wait that ends with the process.
-            new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Ends the process after node.shutdownTimeout, unless the result is cancelled. */
+    private static Future<?> limitShutdown(CarillonConfig config, ProcessLines process) {
+        long millis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
+        return CompletableFuture.runAsync(
+                () -> halt(millis, process),
+                CompletableFuture.delayedExecutor(
+                        millis,
+                        TimeUnit.MILLISECONDS,
+                        Thread.ofPlatform().daemon().name("stop-limit")::start));
+    }
+
+    private static void halt(long millis, ProcessLines process) {
         process.fail(
                 "carillon did not stop within "
                         + millis

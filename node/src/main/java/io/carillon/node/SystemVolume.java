@@ -4,6 +4,7 @@ import io.carillon.admin.Backups;
 import io.carillon.node.environment.DataVolume;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.rocks.RocksStore;
+import io.carillon.storage.rocks.StoreFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -71,5 +72,20 @@ record SystemVolume(RocksStore store, FileStore disk) implements DataVolume {
     @Override
     public void delete(String file) throws IOException {
         Files.delete(path().resolve(file));
+    }
+
+    @Override
+    public boolean isWritable() {
+        return new StoreFiles(path()).areWritable();
+    }
+
+    @Override
+    public boolean hasQuarantine() {
+        return new StoreFiles(path()).hasQuarantine();
+    }
+
+    @Override
+    public void deleteQuarantine() throws IOException {
+        new StoreFiles(path()).deleteQuarantine();
     }
 }

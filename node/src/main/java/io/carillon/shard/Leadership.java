@@ -316,7 +316,7 @@ final class Leadership {
             logUnexpected(e);
             ReasonCode reason =
                     isLost() ? ReasonCode.USE_ANOTHER_SERVER : ReasonCode.SERVER_UNAVAILABLE;
-            request.channel().refused(reason, message(e));
+            request.channel().refused(reason, ShardStopped.reasonForClient(e));
         }
     }
 
@@ -333,7 +333,10 @@ final class Leadership {
             attachments.reattach(request);
         } catch (RuntimeException e) {
             logUnexpected(e);
-            request.channel().close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+            request.channel()
+                    .close(
+                            ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                            ShardStopped.reasonForClient(e));
         }
     }
 
@@ -397,7 +400,7 @@ final class Leadership {
             }
         } catch (RuntimeException e) {
             logUnexpected(e);
-            LOG.warn("client {} left while its shard is stopped: {}", clientId, message(e));
+            LOG.warn("client {} left while its shard is stopped: {}", clientId, e.getMessage());
             fail(receipt);
         }
     }
@@ -436,7 +439,8 @@ final class Leadership {
                 if (client.session != null) {
                     client.session.inbound().abort();
                 }
-                channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+                channel.close(
+                        ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, ShardStopped.reasonForClient(e));
             }
         }
     }
@@ -476,9 +480,5 @@ final class Leadership {
         if (receipt != null) {
             receipt.done(journal.failure());
         }
-    }
-
-    private static String message(RuntimeException e) {
-        return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 }

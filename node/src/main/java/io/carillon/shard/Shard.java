@@ -230,9 +230,9 @@ final class Shard implements ShardMachine<ShardRecord> {
     public void fail(String reason) {
         LOG.error("shard {} stops serving durable state: {}", site.number(), reason);
         if (leadership != null) {
-            leadership.stop(reason);
+            leadership.stop(ShardStopped.UNAVAILABLE);
         } else {
-            afterLoad = loaded -> loaded.stop(reason);
+            afterLoad = loaded -> loaded.stop(ShardStopped.UNAVAILABLE);
         }
     }
 
@@ -245,7 +245,8 @@ final class Shard implements ShardMachine<ShardRecord> {
         inbox.release();
         leadership = null;
         if (ended != null) {
-            ended.end(reason);
+            // The reason may name files, and is not for clients.
+            ended.end("shard " + site.number() + " is no longer served by this node");
             ended.deferred().finish();
             leaving = ended;
             site.routeAnnouncer()

@@ -65,6 +65,7 @@ final class DeterminismRule {
                     "auth.stored.PasswordFileEdits",
                     // The process around the core.
                     "node.Main",
+                    "node.NodeSupervisor",
                     "node.Broker",
                     "node.AdminSetup",
                     "node.AotCache",

@@ -27,6 +27,16 @@ public interface Store extends StoreView, AutoCloseable {
     /** Why the store has failed for good, or null while it is well. Never blocks. */
     @Nullable String failure();
 
+    /** The first corruption that was found, or null. Other rows stay usable. Never blocks. */
+    default @Nullable String corruption() {
+        return null;
+    }
+
+    /** The free disk space that it takes to flush what was written, or to reopen the store. */
+    default long reserveBytes() {
+        return 0;
+    }
+
     /**
      * True while flushes or compactions are so far behind that writes would soon block. A writer
      * that must stay responsive takes no new work meanwhile.

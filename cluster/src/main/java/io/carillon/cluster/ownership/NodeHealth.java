@@ -5,22 +5,32 @@ import java.nio.ByteBuffer;
 /**
  * A node's report on itself.
  *
- * @param ready whether it accepts clients
+ * @param ready whether it accepts clients and has a healthy disk
  * @param slow the verdict of its {@link SlowNodeDetector}
  * @param delayMillis its latest sample of how long it takes to respond
+ * @param syncMillis its latest sample of how long writes wait for the disk; -1 from older releases
  */
-public record NodeHealth(boolean ready, boolean slow, long delayMillis) {
+public record NodeHealth(
+        boolean ready, boolean slow, long delayMillis, DiskState disk, long syncMillis) {
     private static final int BYTES = 2 + Long.BYTES;
+    private static final int DISK_BYTES = 1 + Long.BYTES;
+
+    /** A report without the disk's condition. */
+    public NodeHealth(boolean ready, boolean slow, long delayMillis) {
+        this(ready, slow, delayMillis, DiskState.HEALTHY, -1);
+    }
 
     public boolean canLead() {
         return ready && !slow;
     }
 
     public byte[] toBytes() {
-        return ByteBuffer.allocate(BYTES)
+        return ByteBuffer.allocate(BYTES + DISK_BYTES)
                 .put((byte) (ready ? 1 : 0))
                 .put((byte) (slow ? 1 : 0))
                 .putLong(delayMillis)
+                .put(disk.code())
+                .putLong(syncMillis)
                 .array();
     }
 
@@ -34,6 +44,11 @@ public record NodeHealth(boolean ready, boolean slow, long delayMillis) {
             throw new IllegalArgumentException(
                     "truncated health report: " + in.remaining() + " bytes");
         }
-        return new NodeHealth(in.get() != 0, in.get() != 0, in.getLong());
+        boolean ready = in.get() != 0;
+        boolean slow = in.get() != 0;
+        long delayMillis = in.getLong();
+        return in.remaining() < DISK_BYTES
+                ? new NodeHealth(ready, slow, delayMillis)
+                : new NodeHealth(ready, slow, delayMillis, DiskState.of(in.get()), in.getLong());
     }
 }

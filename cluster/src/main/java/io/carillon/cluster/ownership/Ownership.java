@@ -7,6 +7,7 @@ import io.carillon.cluster.Voter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,5 +76,16 @@ public record Ownership(
 
     public boolean isHeldBy(NodeId node) {
         return voters.stream().anyMatch(voter -> voter.node().equals(node));
+    }
+
+    /** Whether the shard has a leader, and a quorum of those nodes is in sync. */
+    public boolean hasQuorumAmong(Predicate<NodeId> nodes) {
+        long current =
+                voters.stream()
+                        .map(Voter::node)
+                        .filter(node -> isLedBy(node) || isFollowing(node))
+                        .filter(nodes)
+                        .count();
+        return leader != null && 2 * current > voters.size();
     }
 }

@@ -8,19 +8,21 @@ import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.ProtocolHost;
+import io.carillon.cluster.ownership.DiskState;
 import io.carillon.cluster.ownership.NodeHealth;
 import io.carillon.cluster.ownership.SlowNodeDetector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Measures how responsive this node is, and exchanges {@link NodeHealth} reports with the others.
  * The delay is how late timers fire (CPU starvation, pauses) or the round trip to the nearest peer
- * (a slow network), whichever is longer. On the cluster loop.
+ * (a slow network), whichever is longer. Disk latency is compared separately. On the cluster loop.
  */
 public final class HealthProtocol {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
@@ -29,6 +31,7 @@ public final class HealthProtocol {
     private static final long PROBE_MILLIS = 130;
 
     private static final long SLOW_MILLIS = 100;
+    private static final long SLOW_SYNC_MILLIS = 500;
     private static final long SAMPLE_MILLIS = 900;
     private static final long REPORT_AGE_MILLIS_MAX = 4_000;
 
@@ -37,7 +40,9 @@ public final class HealthProtocol {
     private final ProtocolHost host;
     private final Members members;
     private final BooleanSupplier ready;
+    private final Supplier<DiskState> disk;
     private final SlowNodeDetector detector;
+    private final SlowNodeDetector diskDetector;
     private final Map<NodeId, Report> reports = new HashMap<>();
     private volatile NodeHealth own = new NodeHealth(false, false, 0);
 
@@ -47,13 +52,20 @@ public final class HealthProtocol {
     private long sampledMillis;
     private long lateMillis;
     private int probes;
+    private long syncMillis;
 
     /** Starts measuring and reporting. */
     public HealthProtocol(
-            ProtocolHost host, Members members, BooleanSupplier ready, FailureTimeout timeout) {
+            ProtocolHost host,
+            Members members,
+            BooleanSupplier ready,
+            Supplier<DiskState> disk,
+            FailureTimeout timeout) {
         this.host = host;
         this.members = members;
         this.ready = ready;
+        this.disk = disk;
+        this.diskDetector = new SlowNodeDetector(timeout.scale(SLOW_SYNC_MILLIS));
         this.detector = new SlowNodeDetector(timeout.scale(SLOW_MILLIS));
         this.sampledMillis = now();
         host.ends()
@@ -82,6 +94,23 @@ public final class HealthProtocol {
                 : report.health().canLead();
     }
 
+    /** Whether another node has recently reported that its store is neither failed nor corrupt. */
+    public boolean isIntactPeer(NodeId node) {
+        Report report = reports.get(node);
+        return report != null
+                && now() - report.receivedMillis() <= REPORT_AGE_MILLIS_MAX
+                && report.health().disk() != DiskState.FAULTY;
+    }
+
+    /** Whether other nodes should lead this node's shards. */
+    boolean shouldEvacuate() {
+        return own.slow() || own.disk() != DiskState.HEALTHY;
+    }
+
+    private boolean isReady() {
+        return ready.getAsBoolean() && disk.get() == DiskState.HEALTHY;
+    }
+
     private static boolean isOlder(PeerLink link) {
         return link.isUp() && link.version() < Versions.HEALTH;
     }
@@ -98,7 +127,7 @@ public final class HealthProtocol {
         probes++;
         if (now - sampledMillis >= SAMPLE_MILLIS) {
             report(sample(now));
-        } else if (ready.getAsBoolean() != own.ready()) {
+        } else if (isReady() != own.ready() || disk.get() != own.disk()) {
             report(own.delayMillis());
         }
     }
@@ -113,16 +142,28 @@ public final class HealthProtocol {
         reports.values().removeIf(each -> now - each.receivedMillis() > REPORT_AGE_MILLIS_MAX);
         // A node of an older release would hand the shards straight back.
         boolean compares = wasReady && links.stream().noneMatch(HealthProtocol::isOlder);
-        detector.sample(
-                delayMillis,
-                compares ? reports.values().stream().map(Report::health).toList() : List.of(),
+        List<NodeHealth> peers =
+                compares ? reports.values().stream().map(Report::health).toList() : List.of();
+        detector.sample(delayMillis, peers, members.size());
+        syncMillis = host.log().pollSyncMillis();
+        diskDetector.sample(
+                syncMillis,
+                peers.stream()
+                        .filter(peer -> peer.syncMillis() >= 0)
+                        .map(peer -> new NodeHealth(peer.ready(), peer.slow(), peer.syncMillis()))
+                        .toList(),
                 members.size());
         return delayMillis;
     }
 
     private void report(long delayMillis) {
-        boolean slow = detector.isSlow();
-        if (slow && !own.slow()) {
+        boolean slow = detector.isSlow() || diskDetector.isSlow();
+        if (diskDetector.isSlow() && !own.slow()) {
+            LOG.warn(
+                    "this node is slow: its disk syncs take {} ms, much longer than those of the others;"
+                            + " transferring its shard leaderships until it recovers. Check disk latency",
+                    syncMillis);
+        } else if (slow && !own.slow()) {
             LOG.warn(
                     "this node is slow: it responds after {} ms, much later than the others;"
                             + " transferring its shard leaderships until it recovers. Check its CPU"
@@ -131,8 +172,8 @@ public final class HealthProtocol {
         } else if (!slow && own.slow()) {
             LOG.info("this node is no longer slow and can lead shards again");
         }
-        host.log().avoidLeadership(slow);
-        own = new NodeHealth(ready.getAsBoolean(), slow, delayMillis);
+        own = new NodeHealth(isReady(), slow, delayMillis, disk.get(), syncMillis);
+        host.log().avoidLeadership(shouldEvacuate());
         wasReady = wasReady || own.ready();
         byte[] body = own.toBytes();
         for (PeerLink link : links()) {

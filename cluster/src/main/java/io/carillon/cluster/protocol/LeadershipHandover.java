@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers leaderships to other nodes: some for an even load, and all while this node is slow or
- * before it stops. On the cluster loop.
+ * Transfers leaderships to other nodes: some for an even load, and all while this node is slow, has
+ * a bad disk, or before it stops. On the cluster loop.
  */
 public final class LeadershipHandover {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
@@ -81,7 +81,7 @@ public final class LeadershipHandover {
                         host.loop(),
                         host.clock());
         balance.start();
-        evacuateIfSlow();
+        evacuateIfUnfit();
     }
 
     /** Gives everything away; the others know already that this node leaves. */
@@ -115,23 +115,28 @@ public final class LeadershipHandover {
                 && !host.log().isUnstable();
     }
 
-    private void evacuateIfSlow() {
+    private void evacuateIfUnfit() {
         if (stopped) {
             return;
         }
-        if (health.own().slow()) {
+        if (health.shouldEvacuate()) {
             drain(this::eligible, each -> host.log().transfer(each.shard(), each.to()), EVACUATION)
                     .thenAccept(this::evacuated);
         } else {
-            host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+            host.loop().schedule(CHECK_MILLIS, this::evacuateIfUnfit);
         }
     }
 
     private void evacuated(DrainReport report) {
         if (!report.moved().isEmpty()) {
-            LOG.info("transferred the leadership of {} because this node is slow", report.moved());
+            LOG.info(
+                    "transferred the leadership of {} because {}",
+                    report.moved(),
+                    health.own().slow()
+                            ? "this node is slow"
+                            : "this node's disk is full or faulty");
         }
-        host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+        host.loop().schedule(CHECK_MILLIS, this::evacuateIfUnfit);
     }
 
     private CompletableFuture<DrainReport> drain(

@@ -79,7 +79,12 @@ final class MessageWarnings {
                         "CarillonStoreFailed",
                         metric("carillon_store_failed").above(0),
                         "The store has failed and rejects writes.",
-                        "The log names the error. Repair the disk, then restart the node."),
+                        "The log names the error. Free space or repair the disk; the node then recovers automatically."),
+                critical(
+                        "CarillonStoreCorrupt",
+                        metric("carillon_store_corrupt").above(0),
+                        "Corrupt data was found in the store.",
+                        "Check the disk. A healthy quorum rebuilds the node automatically; without one, restore a backup."),
                 critical(
                         "CarillonMessagesRefused",
                         lastingRejections(),

@@ -130,23 +130,34 @@ public final class LocalCopy {
 
     /** Applies whole batches of a shard's change log, and notifies the watchers. */
     synchronized void apply(int shard, Version version, List<KeyValue> changes) {
-        if (shard == MetadataLayout.GLOBAL_SHARD) {
-            List<KeyValue> global =
-                    changes.stream()
-                            .filter(row -> MetadataLayout.tableOf(row.key()).isGlobal())
-                            .toList();
-            global.forEach(this::cache);
-            MetadataRow level = rows(MetadataLayout.CLUSTER).get(MetadataLayout.LEVEL);
-            if (level != null) {
-                adoptLevel(level.value()[0]);
+        try {
+            if (shard == MetadataLayout.GLOBAL_SHARD) {
+                applyGlobal(version, changes);
             }
-            // Not synced: after a crash the node fetches these changes again.
-            write(
-                    Stream.concat(
-                                    global.stream(),
-                                    Stream.of(new KeyValue(MetadataLayout.HEAD, version.toBytes())))
-                            .toList());
+        } finally {
+            notifyChanged(changes); // a revocation applies even if the disk has failed
         }
+    }
+
+    private void applyGlobal(Version version, List<KeyValue> changes) {
+        List<KeyValue> global =
+                changes.stream()
+                        .filter(row -> MetadataLayout.tableOf(row.key()).isGlobal())
+                        .toList();
+        global.forEach(this::cache);
+        MetadataRow level = rows(MetadataLayout.CLUSTER).get(MetadataLayout.LEVEL);
+        if (level != null) {
+            adoptLevel(level.value()[0]);
+        }
+        // Not synced: after a crash the node fetches these changes again.
+        write(
+                Stream.concat(
+                                global.stream(),
+                                Stream.of(new KeyValue(MetadataLayout.HEAD, version.toBytes())))
+                        .toList());
+    }
+
+    private void notifyChanged(List<KeyValue> changes) {
         Map<MetadataTable, Set<String>> changed = new LinkedHashMap<>();
         for (KeyValue row : changes) {
             changed.computeIfAbsent(MetadataLayout.tableOf(row.key()), _ -> new LinkedHashSet<>())

@@ -7,6 +7,7 @@ import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.ownership.founding.Bootstrap;
 import io.carillon.cluster.ownership.founding.BootstrapCodec;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.ownership.founding.BootstrapStore;
 import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.loop.Loop;
@@ -19,6 +20,8 @@ final class BootstrapProtocol {
      * Hears what others say of the founding and tells them; to be started. On the cluster loop.
      *
      * @param hasData whether the node ran alone and stored something that no cluster has yet
+     * @param rebuilding whether the node has set its data aside: a new, empty cluster would hide
+     *     that data
      */
     static BootstrapLoop of(
             CoreSettings settings,
@@ -26,7 +29,8 @@ final class BootstrapProtocol {
             Loop loop,
             LateBindings ends,
             OtherMembers others,
-            boolean hasData) {
+            boolean hasData,
+            boolean rebuilding) {
         BootstrapLoop rounds =
                 new BootstrapLoop(
                         new Bootstrap(
@@ -44,9 +48,13 @@ final class BootstrapProtocol {
         ends.dispatcher()
                 .on(
                         PeerMessageType.FOUNDING,
-                        (_, body) ->
-                                rounds.hear(
-                                        BootstrapCodec.decode(PeerMessageDispatcher.copy(body))));
+                        (_, body) -> {
+                            BootstrapStatus status =
+                                    BootstrapCodec.decode(PeerMessageDispatcher.copy(body));
+                            if (status.founded() || !rebuilding) {
+                                rounds.hear(status);
+                            }
+                        });
         ends.dispatcher().onUp(_ -> rounds.reached());
         others.onChange(() -> rounds.members(others.homes(settings.placement())));
         return rounds;

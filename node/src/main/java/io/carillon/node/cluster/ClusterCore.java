@@ -224,6 +224,13 @@ public final class ClusterCore {
                 leaders().all());
     }
 
+    /** Whether each shard has a quorum of intact, in-sync replicas on other nodes. */
+    boolean isRedundant() {
+        loop.assertInside();
+        ClusterProtocols met = protocols;
+        return met != null && met.isRedundant();
+    }
+
     String zone() {
         return settings.zone();
     }

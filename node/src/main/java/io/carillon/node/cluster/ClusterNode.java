@@ -87,6 +87,7 @@ public final class ClusterNode implements Deployment {
 
     private final ClusterSetup setup;
     private final Store store;
+    private final boolean rebuilding;
     private final RaftLog<ShardRecord> log;
     private final PeerNetwork links;
     private final Environment environment;
@@ -102,6 +103,7 @@ public final class ClusterNode implements Deployment {
     private ClusterNode(
             ClusterSetup setup,
             Store store,
+            boolean rebuilding,
             RaftLog<ShardRecord> log,
             PeerNetwork links,
             Environment environment,
@@ -111,6 +113,7 @@ public final class ClusterNode implements Deployment {
             Consumer<@Nullable String> readiness) {
         this.setup = setup;
         this.store = store;
+        this.rebuilding = rebuilding;
         this.log = log;
         this.links = links;
         this.core = core;
@@ -191,6 +194,7 @@ public final class ClusterNode implements Deployment {
             return new ClusterNode(
                     setup,
                     store,
+                    volume.hasQuarantine(),
                     log,
                     links,
                     environment,
@@ -408,7 +412,8 @@ public final class ClusterNode implements Deployment {
                                     said,
                                     readiness,
                                     parting,
-                                    missed));
+                                    missed,
+                                    rebuilding));
                     return this;
                 });
     }
@@ -434,6 +439,11 @@ public final class ClusterNode implements Deployment {
     @Override
     public CompletableFuture<String> stopReason() {
         return core.expelled();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isRedundant() {
+        return CompletableFuture.supplyAsync(core::isRedundant, links.loop());
     }
 
     @Override

@@ -17,6 +17,8 @@ import io.carillon.cluster.messaging.PeerConnector;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.cluster.ownership.DiskState;
+import io.carillon.cluster.ownership.Ownership;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
@@ -152,7 +154,8 @@ final class ClusterProtocols {
                         loop,
                         host.ends(),
                         others,
-                        StandaloneData.isIn(host.store(), settings.founding().shards()));
+                        StandaloneData.isIn(host.store(), settings.founding().shards()),
+                        services.rebuilding());
         scaling =
                 new Scaling(
                         new Scaling.Dependencies(
@@ -174,8 +177,31 @@ final class ClusterProtocols {
                         scaling::counted);
         readiness = gateByLease();
         drain = new Drain(settings, sender, readiness, scaling);
-        health = new HealthProtocol(host, members(), readiness::isReady, settings.failureTimeout());
+        health =
+                new HealthProtocol(
+                        host,
+                        members(),
+                        readiness::isReady,
+                        this::diskState,
+                        settings.failureTimeout());
         parts.metrics().health(health);
+    }
+
+    private DiskState diskState() {
+        if (host.store().failure() != null || host.store().corruption() != null) {
+            return DiskState.FAULTY;
+        }
+        return traffic.shards().diskSpace().hasRoom()
+                ? DiskState.HEALTHY
+                : DiskState.SHORT_OF_SPACE;
+    }
+
+    /** See {@link ClusterCore#isRedundant}. */
+    boolean isRedundant() {
+        List<Ownership> shards = leaderships.leaders().all();
+        return members().hasMajority()
+                && shards.size() == settings.founding().shards()
+                && shards.stream().allMatch(shard -> shard.hasQuorumAmong(health::isIntactPeer));
     }
 
     private LeaseTerms termsOf(Incarnation peer) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param readiness told why the node is not ready, or null when it is
  * @param parting told, perhaps again and again, when clients have to go, why and how many at most
  * @param missed told when transient subscribers may have missed messages
+ * @param rebuilding whether this node's store replaces a corrupt one
  */
 public record ClusterServices(
         Members members,
@@ -24,4 +25,5 @@ public record ClusterServices(
         BiConsumer<String, byte[]> map,
         Consumer<@Nullable String> readiness,
         ObjIntConsumer<String> parting,
-        Runnable missed) {}
+        Runnable missed,
+        boolean rebuilding) {}

@@ -129,6 +129,11 @@ public interface Deployment extends AutoCloseable {
     /** Completes with a reason if the node has to stop. */
     CompletableFuture<String> stopReason();
 
+    /** Whether each shard has a quorum of intact, in-sync replicas on other nodes. */
+    default CompletableFuture<Boolean> isRedundant() {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Moves this node's replicas to others if the orchestrator is removing it. Blocks. */
     default void decommissionIfRemoved() {}
 

@@ -31,4 +31,12 @@ public interface DataVolume {
     void overwrite(String file, String text) throws IOException;
 
     void delete(String file) throws IOException;
+
+    /** Whether the store's files are still there, and the disk completes a synced write. */
+    boolean isWritable();
+
+    /** Whether a corrupt store was set aside and is still kept. */
+    boolean hasQuarantine();
+
+    void deleteQuarantine() throws IOException;
 }

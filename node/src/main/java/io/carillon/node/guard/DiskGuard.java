@@ -9,29 +9,34 @@ import io.carillon.node.environment.DataVolume;
 import io.carillon.node.environment.Environment;
 import io.carillon.shard.Shards;
 import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Watches the free space of the data directory's disk and stops queues and retained messages from
- * growing before it is full: a store that hit a full disk serves nothing until the node is
- * restarted.
+ * growing before it is full: a store that hit a full disk serves nothing until space returns.
  */
 public final class DiskGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
     private static final long INTERVAL_MILLIS = 1_000;
 
+    /** Publishers could use up this much between two checks, so it is then measured more often. */
+    private static final long NEAR_BYTES = 256L << 20;
+
+    private static final long NEAR_INTERVAL_MILLIS = 50;
+
     private final Path dataDir;
     private final DataVolume disk;
     private final long freeBytesMin;
+    private final long totalBytes;
     private final long budgetBytes;
-    private final LongSupplier storeBytes;
+    private final Store store;
     private final Shards shards;
     private final Readiness readiness;
     private final ScheduledFuture<?> checks;
@@ -45,7 +50,7 @@ public final class DiskGuard implements AutoCloseable {
             CarillonConfig config,
             DataVolume disk,
             Environment environment,
-            LongSupplier storeBytes,
+            Store store,
             Shards shards,
             Readiness readiness)
             throws IOException {
@@ -53,7 +58,8 @@ public final class DiskGuard implements AutoCloseable {
         this.disk = disk;
         this.freeBytesMin = freeBytesMin(config, disk.totalBytes());
         this.budgetBytes = config.get(StorageKeys.QUEUE_BUDGET);
-        this.storeBytes = storeBytes;
+        this.store = store;
+        this.totalBytes = disk.totalBytes();
         this.shards = shards;
         this.readiness = readiness;
         measureBudget(); // before the first message arrives
@@ -74,12 +80,12 @@ public final class DiskGuard implements AutoCloseable {
             CarillonConfig config,
             DataVolume disk,
             Environment environment,
-            LongSupplier storeBytes,
+            Store store,
             Shards shards,
             Readiness readiness)
             throws StartException {
         try {
-            return new DiskGuard(config, disk, environment, storeBytes, shards, readiness);
+            return new DiskGuard(config, disk, environment, store, shards, readiness);
         } catch (IOException e) {
             throw new StartException(
                     "cannot read the free space of " + config.dataDir() + ": " + e);
@@ -95,8 +101,9 @@ public final class DiskGuard implements AutoCloseable {
                 : Math.min(bytes, total / 16);
     }
 
+    /** The configured reserve, or what the store needs for its next flush if that is more. */
     public long freeBytesMin() {
-        return freeBytesMin;
+        return Math.max(freeBytesMin, Math.min(store.reserveBytes(), totalBytes / 4));
     }
 
     /** 0 if it cannot be measured. Blocks on the disk. */
@@ -117,7 +124,7 @@ public final class DiskGuard implements AutoCloseable {
                                     budgetBytes,
                                     disk.totalBytes(),
                                     freeBytesMin,
-                                    storeBytes.getAsLong()));
+                                    store.diskBytes()));
         } catch (IOException | StorageException e) {
             LOG.warn(
                     "cannot measure the store, so the disk budget stays as it is: {}",
@@ -134,7 +141,26 @@ public final class DiskGuard implements AutoCloseable {
             return;
         }
         measureBudget();
-        boolean nowLow = free < freeBytesMin;
+        update(free);
+        watchClosely(free, INTERVAL_MILLIS / NEAR_INTERVAL_MILLIS - 1);
+    }
+
+    private void watchClosely(long free, long times) {
+        if (times > 0 && !low && free < freeBytesMin() + NEAR_BYTES && !timer.isShutdown()) {
+            var _ =
+                    timer.schedule(
+                            () -> {
+                                long now = freeBytes();
+                                update(now);
+                                watchClosely(now, times - 1);
+                            },
+                            NEAR_INTERVAL_MILLIS,
+                            TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void update(long free) {
+        boolean nowLow = free < freeBytesMin();
         boolean changed = nowLow != low;
         low = nowLow;
         if (changed) {
@@ -162,7 +188,7 @@ public final class DiskGuard implements AutoCloseable {
                 + " has "
                 + (free >> 20)
                 + " MiB free, less than storage.diskFreeMin ("
-                + (freeBytesMin >> 20)
+                + (freeBytesMin() >> 20)
                 + " MiB)";
     }
 

@@ -20,11 +20,14 @@ import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
 import io.carillon.storage.StorageException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides who is the one connection of each client id, and what becomes of its session: one place,
@@ -36,6 +39,8 @@ public final class Attachments {
 
     private static final String ABANDONED = "the client did not wait for CONNACK";
     static final String TAKEN_OVER = "another connection uses this client id";
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
     private static final String TAKEN_FOR_BROKEN =
             "the cluster has taken this connection for broken; connect again";
 
@@ -357,7 +362,8 @@ public final class Attachments {
                 limitWindow(client, session);
             } catch (StorageException e) {
                 disconnect(client);
-                channel.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
+                LOG.error("cannot resume the session of {}: {}", client.id, e.getMessage());
+                channel.refused(ReasonCode.SERVER_UNAVAILABLE, ShardStopped.UNAVAILABLE);
                 return;
             }
         }

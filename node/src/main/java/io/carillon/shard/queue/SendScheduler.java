@@ -110,7 +110,9 @@ public final class SendScheduler {
                 LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
                 ClientChannel channel = client.channel;
                 if (channel != null && !lost) {
-                    channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+                    channel.close(
+                            ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                            ShardStopped.reasonForClient(e));
                 }
             }
         }
@@ -163,9 +165,5 @@ public final class SendScheduler {
                                 wake(client);
                             });
         }
-    }
-
-    private static String message(RuntimeException e) {
-        return e.getMessage() == null ? "the shard has stopped" : e.getMessage();
     }
 }

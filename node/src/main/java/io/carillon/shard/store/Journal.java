@@ -343,9 +343,7 @@ public final class Journal {
         if (paused) {
             return "another node is about to lead the shard";
         }
-        return leads()
-                ? "too many writes are pending; try again later"
-                : "storage is unavailable: see the log for the cause";
+        return leads() ? "too many writes are pending; try again later" : ShardStopped.UNAVAILABLE;
     }
 
     /** Below all attachment numbers of this epoch and above those of earlier ones. */
@@ -388,7 +386,12 @@ public final class Journal {
             if (clustered && e.reason() != AppendRefused.Reason.BUSY) {
                 lost = true;
             }
-            throw new ShardStopped(e.getMessage() == null ? "refused" : e.getMessage());
+            throw new ShardStopped(
+                    switch (e.reason()) {
+                        case BUSY -> String.valueOf(e.getMessage());
+                        case NOT_LEADER -> shard + " is not served by this node";
+                        case STORE_FAILED -> ShardStopped.UNAVAILABLE;
+                    });
         }
     }
 

@@ -4,9 +4,20 @@ package io.carillon.shard.store;
  * The shard can't change its state: its store has failed, or another node leads it. No stack trace.
  */
 public final class ShardStopped extends RuntimeException {
+    /** All that a client is told about a failure inside the broker. */
+    public static final String UNAVAILABLE = "storage is unavailable: see the log for the cause";
+
     private static final long serialVersionUID = 1L;
 
     public ShardStopped(String message) {
         super(message, null, false, false);
+    }
+
+    /**
+     * The reason string for a client. Other exceptions may name files, so only the log gets their
+     * text.
+     */
+    public static String reasonForClient(RuntimeException failure) {
+        return failure instanceof ShardStopped ? String.valueOf(failure.getMessage()) : UNAVAILABLE;
     }
 }

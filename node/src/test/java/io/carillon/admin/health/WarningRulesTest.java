@@ -43,6 +43,7 @@ final class WarningRulesTest {
                     CopiesDiffer | shards_diverged_total=1
                     ShardsWithoutQuorum | cluster_shards_without_quorum=2
                     StoreFailed | store_failed=1
+                    StoreCorrupt | store_corrupt=1
                     MessagesRefused | publishes_refused_total:cause:not-stored=0+1
                     QueueReserveInUse | queue_reserve_messages_total=0+1
                     CanaryFailing | canary_shards_failing=1

@@ -280,11 +280,11 @@ final class Run {
         run.trace.add("waiting until", what);
         if (!run.world.passUntil(recoveryMillis(), condition)) {
             run.findings.report(
-                    Check.LIVENESS,
+                    faults.withBadStore().isEmpty() ? Check.LIVENESS : Check.DISK_RECOVERY,
                     "timed out before",
                     what + ":",
                     run.nodes.stream()
-                            .filter(node -> !node.isReady())
+                            .filter(node -> !node.isReady() || faults.withBadStore().contains(node))
                             .map(node -> node + ": " + node.obstacle())
                             .toList(),
                     clients.waiting());

@@ -2,8 +2,10 @@ package io.carillon.simulation.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.DiskId;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.Connack;
@@ -20,6 +22,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.shard.store.ShardStopped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -202,6 +205,104 @@ class SimClusterTest {
         assertEquals(30, world.now() / 1_000, "45 s on the node's clock");
         world.pass(1_000);
         assertFalse(client.closed);
+    }
+
+    @Test
+    void aStandaloneNodeRecoversWhenSpaceReturns() {
+        SimNode node = standalone();
+        Probe client = new Probe(node, "c", null);
+        client.retain("a");
+        node.disk().foreignBytes(node.disk().capacity());
+        client.send(Subscribe.of(1, "b", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+        await(() -> client.closed);
+        assertTrue(
+                client.packets.toString().contains(ShardStopped.UNAVAILABLE),
+                client.packets::toString);
+        world.pass(40_000);
+        assertTrue(node.isUp() && !node.isReady());
+
+        node.disk().foreignBytes(0);
+        restartWhenDown(node);
+        assertFalse(new Probe(node, "c", null).retain("b").isError());
+        assertEquals(2, node.metrics().value(Metric.RETAINED_MESSAGES));
+    }
+
+    @Test
+    void aNodeWithAFullOrSlowDiskGivesUpLeadership() {
+        List<SimNode> nodes = three();
+        SimNode full = nodes.get(cluster.leaderOf(0));
+        full.disk().foreignBytes(full.disk().capacity() - (100 << 20));
+        world.pass(3_000);
+        assertFalse(full.leads(0));
+
+        SimNode slow = nodes.get(cluster.leaderOf(0));
+        slow.disk().syncDelay(900);
+        Probe client = new Probe(full, "c", null);
+        for (int i = 0; i < 100; i++) {
+            assertFalse(client.retain("a").isError());
+            world.pass(100);
+        }
+        assertFalse(slow.leads(0) || full.leads(0));
+    }
+
+    @Test
+    void aCorruptStoreIsRebuiltOnlyFromAHealthyQuorum() {
+        List<SimNode> nodes = three();
+        SimNode node = nodes.getFirst();
+        DiskId disk = node.raft().disk();
+        nodes.getLast().crash();
+        node.disk().corruptUnreadBlock();
+        world.pass(40_000);
+        assertTrue(node.isReady());
+        assertEquals(1, node.metrics().value(Metric.STORE_CORRUPT));
+        assertFalse(new Probe(node, "c", null).retain("a").isError());
+
+        nodes.getLast().start();
+        restartWhenDown(node);
+        assertNotEquals(disk, node.raft().disk());
+        await(() -> node.isReady() && !node.disk().hasQuarantine());
+        cluster.transfer(0, node);
+        await(() -> node.metrics().value(Metric.RETAINED_MESSAGES) == 1);
+    }
+
+    @Test
+    void twoCorruptNodesKeepTheirStores() {
+        List<SimNode> nodes = three();
+        nodes.subList(0, 2).forEach(node -> node.disk().corruptUnreadBlock());
+        world.pass(40_000);
+        assertTrue(nodes.stream().allMatch(SimNode::isReady));
+        assertEquals(2, cluster.leaderOf(0));
+    }
+
+    @Test
+    void nodesWithQuarantinedStoresDoNotBootstrapAnEmptyCluster() {
+        List<SimNode> nodes = three();
+        nodes.forEach(SimNode::crash);
+        nodes.forEach(node -> node.disk().quarantine());
+        nodes.forEach(SimNode::start);
+        world.pass(40_000);
+        assertTrue(
+                nodes.stream()
+                        .allMatch(
+                                node ->
+                                        node.isUp()
+                                                && !node.isReady()
+                                                && node.disk().hasQuarantine()));
+    }
+
+    private List<SimNode> three() {
+        for (int i = 0; i < 3; i++) {
+            cluster.add(Map.of("cluster.enabled", "true", "cluster.shards", "1")).start();
+        }
+        await(() -> cluster.nodes().stream().allMatch(SimNode::isReady));
+        return cluster.nodes();
+    }
+
+    private void restartWhenDown(SimNode node) {
+        await(() -> !node.isUp());
+        assertEquals("recovering its store", node.obstacle());
+        node.start();
+        await(node::isReady);
     }
 
     private SimNode standalone() {

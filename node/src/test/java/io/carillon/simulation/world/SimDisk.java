@@ -11,9 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A node's disk, and its faults. It outlives the node's processes. */
 public final class SimDisk {
+    private static final String CORRUPTION =
+            "the store can't read: its data is corrupt (block checksum mismatch)";
+    private static final int SCRUB_MILLIS_MAX = 15_000;
+
     private final World world;
     private final SimNode node;
     private MemoryStore data = new MemoryStore(Core.spaces());
@@ -27,6 +32,10 @@ public final class SimDisk {
     private long hangsUntil;
     private long syncDelayMillis;
     private int opened;
+    private boolean quarantined;
+
+    /** When a read or the scrubber of the running process finds the corruption. */
+    private long detectedAt;
 
     private record RowKey(Space space, ByteBuffer key) {}
 
@@ -83,18 +92,47 @@ public final class SimDisk {
                                 corrupt.put(
                                         new RowKey(space, ByteBuffer.wrap(key)),
                                         data.get(space, key)));
+        scheduleScrub();
         world.log(node + " has corrupt rows in " + space.name());
+    }
+
+    /** The scrubber finds corruption that no read meets. */
+    void corruptUnreadBlock() {
+        corrupt.put(new RowKey(Core.spaces().getFirst(), ByteBuffer.allocate(0)), new byte[0]);
+        detectedAt = world.now();
     }
 
     /** Replaces the data directory with an empty one. */
     public void wipe() {
+        quarantine();
+        volume = new SimVolume(this);
+        quarantined = false;
+    }
+
+    void quarantine() {
         if (node.isUp()) {
             throw new IllegalStateException(node + " is running");
         }
         data = new MemoryStore(Core.spaces());
-        volume = new SimVolume(this);
         corrupt.clear();
         opened = 0;
+        quarantined = true;
+    }
+
+    public boolean hasQuarantine() {
+        return quarantined;
+    }
+
+    void deleteQuarantine() {
+        quarantined = false;
+    }
+
+    private void scheduleScrub() {
+        detectedAt = isCorrupt() ? world.now() + 1 + world.upTo(SCRUB_MILLIS_MAX) : 0;
+    }
+
+    @Nullable String corruption() {
+        return isCorrupt() && world.now() >= detectedAt ? CORRUPTION : null;
     }
 
     /** The number of rows by space. */
@@ -111,6 +149,7 @@ public final class SimDisk {
 
     Store open() {
         opened++;
+        scheduleScrub();
         return new SimStore(data, this);
     }
 
@@ -122,15 +161,15 @@ public final class SimDisk {
         return volume;
     }
 
-    boolean isCorrupt() {
+    public boolean isCorrupt() {
         return !corrupt.isEmpty();
     }
 
     void checkReadable(Space space, byte[] key, byte[] value) {
         if (isCorrupt()
                 && Arrays.equals(value, corrupt.get(new RowKey(space, ByteBuffer.wrap(key))))) {
-            throw new StorageException(
-                    "the store can't read: its data is corrupt (block checksum mismatch)", null);
+            detectedAt = world.now();
+            throw StorageException.corruption(CORRUPTION, null);
         }
     }
 

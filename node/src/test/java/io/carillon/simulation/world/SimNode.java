@@ -15,6 +15,8 @@ import io.carillon.net.listen.channel.ListenException;
 import io.carillon.node.ClientService;
 import io.carillon.node.Core;
 import io.carillon.node.ShutdownStack;
+import io.carillon.node.StoreRecovery;
+import io.carillon.node.StoreRecovery.Restart;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.StorageException;
 import io.netty.channel.ChannelHandler;
@@ -61,6 +63,8 @@ public final class SimNode {
     private BrokerMetrics metrics;
     private Bridges bridges;
     private boolean accepting;
+    private boolean mayRebuild;
+    private @Nullable Restart restart;
     private @Nullable String stopReason = "not started";
 
     private boolean wasReady;
@@ -119,6 +123,7 @@ public final class SimNode {
             EffectiveConfig config =
                     new ConfigReader(Map.of(), toString(), memory)
                             .read(Optional.empty(), cluster.arguments(this, settings));
+            mayRebuild = StoreRecovery.mayRebuildAtStart(config.config());
             ListenCounts counts = new ListenCounts();
             core = Core.start(config, process, parts, counts.refusals());
             clients = new ClientService(core);
@@ -130,6 +135,7 @@ public final class SimNode {
             }
             clients.join();
         } catch (ConfigException | StartException | ListenException | StorageException e) {
+            rebuildIfCorrupt();
             exit("cannot start: " + e.getMessage(), false);
             return;
         } catch (RuntimeException e) {
@@ -144,10 +150,26 @@ public final class SimNode {
                         .serving()
                         .exceptionally(
                                 failure -> {
+                                    rebuildIfCorrupt();
                                     stop("cannot start: " + failure.getMessage());
                                     return null;
                                 });
+        var _ =
+                core.recovery()
+                        .orElseThrow()
+                        .restart()
+                        .thenAccept(
+                                how -> {
+                                    restart = how;
+                                    stop("recovering its store");
+                                });
         observeReadiness();
+    }
+
+    private void rebuildIfCorrupt() {
+        if (mayRebuild && disk.corruption() != null) {
+            restart = Restart.REBUILD;
+        }
     }
 
     private AutoCloseable accept() {
@@ -157,11 +179,13 @@ public final class SimNode {
 
     /** A power failure: some of the unsynced writes are lost. */
     public void crash() {
+        restart = null;
         exit("crashed", true);
     }
 
     /** SIGKILL: unsynced writes survive in the operating system's cache. */
     public void kill() {
+        restart = null;
         exit("killed", false);
     }
 
@@ -207,6 +231,10 @@ public final class SimNode {
         wasReady = false;
         unreadySince = Long.MIN_VALUE;
         disk.processEnded(powerLoss);
+        if (restart == Restart.REBUILD) {
+            disk.quarantine();
+        }
+        restart = null;
         List<Runnable> hooks = List.copyOf(exitHooks);
         exitHooks.clear();
         hooks.forEach(Runnable::run);

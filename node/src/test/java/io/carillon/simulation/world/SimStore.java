@@ -12,8 +12,7 @@ record SimStore(MemoryStore data, SimDisk disk) implements Store {
     @Override
     public void write(Batch batch) {
         if (batch.sizeBytes() > disk.freeBytes()) {
-            data.failNextWrite(
-                    "the store can't write: the disk is full (No space left on device); free space and start again");
+            data.failNextWrite("the store can't write: the disk is full (No space left on device)");
         }
         data.write(batch);
     }
@@ -46,6 +45,16 @@ record SimStore(MemoryStore data, SimDisk disk) implements Store {
     @Override
     public @Nullable String failure() {
         return data.failure();
+    }
+
+    @Override
+    public @Nullable String corruption() {
+        return disk.corruption();
+    }
+
+    @Override
+    public long reserveBytes() {
+        return 64 << 10;
     }
 
     @Override

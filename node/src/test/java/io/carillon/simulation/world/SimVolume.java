@@ -105,4 +105,19 @@ final class SimVolume implements DataVolume, RequestStore {
     public void removeGone(Set<NodeId> nodes) {
         gone.removeAll(nodes);
     }
+
+    @Override
+    public boolean isWritable() {
+        return disk.freeBytes() > 0;
+    }
+
+    @Override
+    public boolean hasQuarantine() {
+        return disk.hasQuarantine();
+    }
+
+    @Override
+    public void deleteQuarantine() {
+        disk.deleteQuarantine();
+    }
 }

@@ -21,7 +21,7 @@ final class DataDirectory {
 
     private final Path dir;
 
-    private DataDirectory(Path dir) {
+    DataDirectory(Path dir) {
         this.dir = dir;
     }
 
@@ -160,7 +160,7 @@ final class DataDirectory {
         try (Stream<Path> files = Files.list(db())) {
             @Nullable Path orphan = files.filter(DataDirectory::isData).findAny().orElse(null);
             if (orphan != null) {
-                throw new StorageException(
+                throw StorageException.corruption(
                         "the store in "
                                 + db()
                                 + " has data, such as "

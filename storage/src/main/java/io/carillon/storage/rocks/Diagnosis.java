@@ -6,16 +6,24 @@ import io.carillon.storage.StorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** Turns RocksDB's errors into sentences that say what happened and what to do. */
 final class Diagnosis {
     private final DataDirectory directory;
+    private final AtomicReference<@Nullable String> corruption = new AtomicReference<>();
 
     Diagnosis(DataDirectory directory) {
         this.directory = directory;
+    }
+
+    /** The first corruption among the errors so far. */
+    @Nullable String corruption() {
+        return corruption.get();
     }
 
     StorageException whileOpening(RocksDBException e) {
@@ -39,22 +47,22 @@ final class Diagnosis {
         String detail = detail(e);
         String start = "the store in " + directory.db() + " can't " + what + ": ";
         if (isCorruption(e)) {
-            return new StorageException(
+            String message =
                     start
                             + "its data is corrupt ("
                             + detail
                             + damagedLog()
-                            + "); restore the data directory from a backup or, if other nodes have replicas, move it aside"
-                            + " so that they are rebuilt; to truncate a corrupt write-ahead log, start once with"
-                            + " storage.salvage=true",
-                    e);
+                            + "); unless a healthy quorum of other nodes can rebuild it, restore the data directory from a"
+                            + " backup; to truncate a corrupt write-ahead log, start once with storage.salvage=true";
+            corruption.compareAndSet(null, message);
+            return StorageException.corruption(message, e);
         }
         if (isDiskFull(e)) {
             return new StorageException(
-                    start + "the disk is full (" + detail + "); free space and start again", e);
+                    start + "the disk is full (" + detail + "); free space or enlarge the volume",
+                    e);
         }
-        return new StorageException(
-                start + detail + "; check the disk and the system's log, then start again", e);
+        return new StorageException(start + detail + "; check the disk and the system's log", e);
     }
 
     /** An error over RocksDB's write-ahead log doesn't name the file; its text log does. */

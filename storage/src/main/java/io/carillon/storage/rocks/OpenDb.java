@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -105,6 +106,25 @@ final class OpenDb {
             throw new StorageException("the store was opened without space " + space.name(), null);
         }
         return family;
+    }
+
+    void pauseCompactions(boolean paused) {
+        MutableColumnFamilyOptions options =
+                MutableColumnFamilyOptions.builder().setDisableAutoCompactions(paused).build();
+        if (paused) {
+            rocks.abortAllCompactions();
+        }
+        for (ColumnFamilyHandle each : handles) {
+            try {
+                rocks.setOptions(each, options);
+            } catch (RocksDBException e) {
+                // On a full disk the option takes effect although its file cannot be written.
+                LOG.debug("cannot persist the store's options: {}", e.getMessage());
+            }
+        }
+        if (paused) {
+            rocks.resumeAllCompactions();
+        }
     }
 
     /** Frees all; nothing may be in native code. */

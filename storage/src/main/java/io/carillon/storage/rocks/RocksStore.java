@@ -5,6 +5,7 @@ import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -17,9 +18,11 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RocksStore implements Store {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
+
+    /** A new table file and a new log file, on a disk that is short of space. */
+    private static final long NEW_FILES_BYTES = 16L << 20;
 
     private final DataDirectory directory;
     private final Diagnosis diagnosis;
@@ -221,6 +227,21 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public @Nullable String corruption() {
+        return diagnosis.corruption();
+    }
+
+    @Override
+    public long reserveBytes() {
+        return read(RocksFigure.MEMORY_BYTES) + NEW_FILES_BYTES;
+    }
+
+    /** A flush that does not fit fails the store, whereas the open log has preallocated space. */
+    boolean canFlush(long freeBytes) {
+        return freeBytes >= read(RocksFigure.MEMORY_BYTES) + NEW_FILES_BYTES / 2;
+    }
+
+    @Override
     public boolean isStalled() {
         long stamp = stall.mayHaveEnded() ? inUse.tryReadLock() : 0;
         if (stamp != 0) {
@@ -306,9 +327,12 @@ public final class RocksStore implements Store {
 
     /**
      * Has the write buffers written to tables, which frees them. Does not wait for that, but may
-     * block on the disk. Nothing happens to a store that is closed or has failed.
+     * block on the disk. Nothing happens to a store that is closed, has failed or lacks the space.
      */
     public void emptyWriteBuffers() {
+        if (!canFlush(dataDir().toFile().getUsableSpace())) {
+            return;
+        }
         long stamp = inUse.readLock();
         try (FlushOptions soon = new FlushOptions().setWaitForFlush(false)) {
             if (!closed && failure == null) {
@@ -365,6 +389,31 @@ public final class RocksStore implements Store {
                     shortOfSpace = isShort;
                     return true;
                 });
+    }
+
+    /**
+     * Pausing aborts the running compactions, which deletes their output. Manual ones still work.
+     */
+    void pauseCompactions(boolean paused) {
+        stall.setCompactionsPaused(paused);
+        maintain(
+                open -> {
+                    open.pauseCompactions(paused);
+                    return true;
+                });
+    }
+
+    /** Reads a whole table file, and throws if a checksum is wrong. Blocks. */
+    void verify(Path table) {
+        try (Options options = new Options();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(table.toString());
+            reader.verifyChecksum();
+        } catch (RocksDBException e) {
+            if (Files.exists(table)) { // else a compaction has replaced it
+                throw diagnosis.during("read", e);
+            }
+        }
     }
 
     /** Compacts the files that contain a key, level by level. Blocks. */
@@ -443,7 +492,7 @@ public final class RocksStore implements Store {
         if (failure == null) {
             failure = cause;
             LOG.error(
-                    "the store has failed and rejects writes until restart: {}",
+                    "the store has failed and rejects writes until it is reopened: {}",
                     cause.getMessage());
         }
         return cause;

@@ -1,19 +1,15 @@
 package io.carillon.storage.rocks;
 
-import io.carillon.storage.StorageException;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Returns the disk space of deleted rows, which RocksDB does only as more is written, and keeps
  * files and compactions small on a disk with little free space.
  */
-public final class SpaceReclaimer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
+public final class SpaceReclaimer {
+
     private static final long INTERVAL_SECONDS = 10;
     private static final long URGENT_INTERVAL_SECONDS = 2;
     private static final long FILE_BYTES_MIN = 8L << 20;
@@ -24,7 +20,7 @@ public final class SpaceReclaimer implements AutoCloseable {
     private final RocksStore store;
     private final LongSupplier freeBytes;
     private final List<TombstoneCompaction> spaces;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private long intervalSeconds;
     private long fileBytes = Tuning.FILE_BYTES_MAX;
     private long writtenBytes;
 
@@ -37,38 +33,24 @@ public final class SpaceReclaimer implements AutoCloseable {
                         .toList();
     }
 
-    public static SpaceReclaimer start(RocksStore store) {
+    public static AutoCloseable start(RocksStore store) {
         SpaceReclaimer reclaimer =
                 new SpaceReclaimer(store, store.dataDir().toFile()::getUsableSpace);
-        // The native calls would pin a virtual thread's carrier.
-        Thread.ofPlatform().daemon().name("store-compaction").start(reclaimer::run);
-        return reclaimer;
+        return StoreTask.start("store-compaction", store, reclaimer::step);
     }
 
-    private void run() {
-        try {
-            long seconds = 0;
-            while (!closed.await(seconds, TimeUnit.SECONDS) && store.failure() == null) {
-                check(seconds);
-                seconds = store.isShortOfSpace() ? URGENT_INTERVAL_SECONDS : INTERVAL_SECONDS;
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+    private long step() {
+        check(intervalSeconds);
+        intervalSeconds = store.isShortOfSpace() ? URGENT_INTERVAL_SECONDS : INTERVAL_SECONDS;
+        return TimeUnit.SECONDS.toMillis(intervalSeconds);
     }
 
     /** One round, so many seconds after the last. A starting node only sizes its files. */
     void check(long seconds) {
-        try {
-            resize();
-            if (seconds > 0) {
-                releaseLog();
-                spaces.forEach(space -> space.run(seconds));
-            }
-        } catch (StorageException e) {
-            if (closed.getCount() > 0) {
-                LOG.warn("cannot reclaim disk space, will retry: {}", e.getMessage());
-            }
+        resize();
+        if (seconds > 0) {
+            releaseLog();
+            spaces.forEach(space -> space.run(seconds));
         }
     }
 
@@ -76,7 +58,8 @@ public final class SpaceReclaimer implements AutoCloseable {
     private void resize() {
         long free = freeBytes.getAsLong();
         long next = Math.clamp(fileBytes, fileBytesFor(free - free / 4), fileBytesFor(free));
-        if (next != fileBytes) {
+        // Smaller write buffers cause a flush.
+        if (next != fileBytes && store.canFlush(free)) {
             store.resize(next, next == FILE_BYTES_MIN);
             fileBytes = next;
         }
@@ -93,13 +76,10 @@ public final class SpaceReclaimer implements AutoCloseable {
     private void releaseLog() {
         long before = writtenBytes;
         writtenBytes = store.writtenBytes();
-        if (writtenBytes - before < QUIET_LOG_GROWTH_BYTES && store.logBytes() >= LOG_BYTES_MIN) {
+        if (writtenBytes - before < QUIET_LOG_GROWTH_BYTES
+                && store.logBytes() >= LOG_BYTES_MIN
+                && store.canFlush(freeBytes.getAsLong())) {
             store.releaseLog();
         }
-    }
-
-    @Override
-    public void close() {
-        closed.countDown();
     }
 }

@@ -49,15 +49,18 @@ final class TombstoneCompaction {
                                         .getLongProperty(
                                                 db.handle(space),
                                                 "rocksdb.num-deletes-active-mem-table"));
-        if (thorough
-                ? rangeDeleted || deletions > 0
-                : deletions * files.rowBytes() >= GARBAGE_BYTES_MIN) {
+        boolean due =
+                thorough
+                        ? rangeDeleted || deletions > 0
+                        : deletions * files.rowBytes() >= GARBAGE_BYTES_MIN;
+        boolean postponed = due && !store.canFlush(freeBytes.getAsLong());
+        if (due && !postponed) {
             store.flush(space);
         }
         for (int level = 0; level < files.levels().size() - 1; level++) {
             compactLevel(level, thorough);
         }
-        rangeDeleted &= !thorough || debtBytes >= DEBT_BYTES_MAX;
+        rangeDeleted &= postponed || !thorough || debtBytes >= DEBT_BYTES_MAX;
     }
 
     private void compactLevel(int level, boolean thorough) {

@@ -23,6 +23,7 @@ final class WriteStall {
     private final AtomicLong uncheckedBytes = new AtomicLong();
     private volatile long checkedNanos;
     private volatile boolean stalled;
+    private volatile boolean compactionsPaused;
 
     WriteStall(long writeBufferBytes) {
         this.memoryBytesMax = writeBufferBytes + writeBufferBytes / 2;
@@ -31,6 +32,11 @@ final class WriteStall {
     /** Counts a write; returns true if a check is due. */
     boolean wrote(long bytes) {
         return uncheckedBytes.addAndGet(bytes) >= CHECK_BYTES;
+    }
+
+    /** Writers must not wait for paused compactions: only their deletions can free space. */
+    void setCompactionsPaused(boolean paused) {
+        compactionsPaused = paused;
     }
 
     boolean isStalled() {
@@ -58,19 +64,24 @@ final class WriteStall {
                 rocks.getAggregatedLongProperty(RocksFigure.MEMORY_BYTES.property())
                         >= memoryBytesMax;
         for (ColumnFamilyHandle space : db.handles()) {
-            int level0Files =
-                    Integer.parseInt(rocks.getProperty(space, "rocksdb.num-files-at-level0"));
+
             if (rocks.getLongProperty(space, "rocksdb.num-immutable-mem-table")
                             >= (memoryFull ? 1 : UNFLUSHED_MAX)
-                    || level0Files >= LEVEL0_FILES_MAX
-                    || (shortOfSpace
-                            && (level0Files >= LEVEL0_FILES_MAX / 2
-                                    || isBaseLevelOverfull(rocks, space)))) {
+                    || (!compactionsPaused && needsCompaction(rocks, space, shortOfSpace))) {
                 return true;
             }
         }
-        return rocks.getAggregatedLongProperty(RocksFigure.PENDING_COMPACTION_BYTES.property())
-                >= PENDING_BYTES_MAX;
+        return !compactionsPaused
+                && rocks.getAggregatedLongProperty(RocksFigure.PENDING_COMPACTION_BYTES.property())
+                        >= PENDING_BYTES_MAX;
+    }
+
+    private static boolean needsCompaction(
+            RocksDB rocks, ColumnFamilyHandle space, boolean shortOfSpace) throws RocksDBException {
+        int level0Files = Integer.parseInt(rocks.getProperty(space, "rocksdb.num-files-at-level0"));
+        return shortOfSpace
+                ? level0Files >= LEVEL0_FILES_MAX / 2 || isBaseLevelOverfull(rocks, space)
+                : level0Files >= LEVEL0_FILES_MAX;
     }
 
     /**

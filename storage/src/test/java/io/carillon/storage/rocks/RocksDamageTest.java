@@ -1,6 +1,8 @@
 package io.carillon.storage.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -99,6 +101,48 @@ class RocksDamageTest {
                             }
                         });
         assertSays(e, "its data is corrupt", table.getFileName().toString());
+    }
+
+    @Test
+    void theScrubberFindsAFlippedByteThatNoReadMeets() throws IOException {
+        DataDir dir = new DataDir(temp);
+        try (RocksStore store = dir.open(RocksSettings.DEFAULT)) {
+            DataDir.putNumbers(store, DataDir.A, COUNT);
+            store.flush(DataDir.A);
+            TableScrubber scrubber = new TableScrubber(store);
+            Runnable pass =
+                    () -> {
+                        scrubber.step();
+                        scrubber.step();
+                    };
+            pass.run();
+            store.verify(temp.resolve("compacted.sst"));
+            assertNull(store.corruption());
+
+            DataDir.flipByteInTheMiddle(dir.files("", ".sst").getFirst());
+            var e = assertThrows(StorageException.class, pass::run);
+            assertEquals(e.getMessage(), store.corruption());
+            DataDir.putNumbers(store, DataDir.B, 1);
+            assertEquals(range(1), DataDir.numbers(store, DataDir.B));
+        }
+    }
+
+    @Test
+    void aQuarantinedStoreIsKeptUntilItIsDeleted() throws IOException {
+        DataDir dir = withOneLog();
+        StoreFiles files = new StoreFiles(temp);
+        assertTrue(files.areWritable());
+        files.quarantine();
+        assertFalse(files.areWritable());
+        assertEquals(List.of(), reopened(dir, DataDir.SMALL));
+        files.quarantine();
+        assertTrue(files.hasQuarantine());
+
+        Files.move(temp.resolve("corrupt/1"), temp.resolve("db"));
+        assertFalse(files.hasQuarantine());
+        files.deleteQuarantine();
+        assertFalse(Files.exists(temp.resolve("corrupt")));
+        assertEquals(range(COUNT), reopened(dir, DataDir.SMALL));
     }
 
     @Test

@@ -90,7 +90,7 @@ class RocksRefusalTest {
                                     DataDir.putNumbers(store, DataDir.A, 10_000);
                                 }
                             });
-            assertSays(e, "the disk is full", "free space and start again");
+            assertSays(e, "the disk is full", "free space");
             assertEquals(e.getMessage(), store.failure());
             var again =
                     assertThrows(

@@ -53,7 +53,8 @@ import org.slf4j.LoggerFactory;
  * the entry holds and what all write to their stores when it is committed. Until then the leader
  * reads it through {@link #view}.
  *
- * <p>When the store fails, all replicas stop at once and for good: the others go on without them.
+ * <p>When the store fails, all replicas stop until the node restarts: the others go on without
+ * them.
  *
  * @param <R> the type of the records
  */
@@ -363,6 +364,11 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      */
     public void avoidLeadership(boolean avoid) {
         avoidsLeadership = avoid;
+    }
+
+    /** Roughly the longest wait for a disk sync since the last call. Any thread. */
+    public long pollSyncMillis() {
+        return shared.disk().pollWaitMillis();
     }
 
     /** Whether a shard with a replica here has recently lost a leader unplanned. Any thread. */

@@ -1,7 +1,5 @@
 package io.carillon.simulation.random.fault;
 
-import io.carillon.metrics.Metric;
-import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNode;
 import java.util.List;
@@ -25,32 +23,23 @@ final class DiskFaults {
         return outages.note(node + "'s disk hangs for " + millis + " ms", millis);
     }
 
-    boolean slow(SimNode node) {
+    boolean slow(SimNode node, long millis) {
         int delay = run.any(List.of(20, 200, 1_000));
         return outages.begin(
                 node + "'s disk is slow",
-                outages.drawMillis(),
+                millis,
                 () -> node.disk().syncDelay(delay),
                 () -> node.disk().syncDelay(0));
     }
 
     /** Another program takes the whole volume, or leaves less than the reserve. */
-    boolean fill(SimNode node) {
+    boolean fill(SimNode node, long millis) {
         long leftBytes = run.world.chance(30) ? 0 : 24 << 20;
         return outages.begin(
                 node + "'s disk is full",
-                1_000 + outages.drawMillis(),
+                1_000 + millis,
                 () -> node.disk().foreignBytes(Math.max(0, node.disk().freeBytes() - leftBytes)),
-                () -> {
-                    node.disk().foreignBytes(0);
-                    if (node.isUp() && node.metrics().value(Metric.STORE_FAILED) > 0) {
-                        run.findings.report(
-                                Check.DISK_RECOVERY,
-                                node,
-                                "needs a restart after its disk was full");
-                        nodes.kill(node);
-                    }
-                });
+                () -> node.disk().foreignBytes(0));
     }
 
     boolean lose(SimNode node) {
@@ -62,16 +51,18 @@ final class DiskFaults {
         return outages.note(node + " loses its disk", 0);
     }
 
-    /** The operator replaces the disk, as the manual says. */
+    /** The node has to repair this itself. */
     boolean corrupt(SimNode node) {
-        return redundancy.spend()
-                && outages.begin(
-                        node + "'s disk is corrupt",
-                        outages.drawMillis(),
-                        node.disk()::corrupt,
-                        () -> {
-                            nodes.kill(node);
-                            node.disk().wipe();
-                        });
+        if (!redundancy.spend()) {
+            return false;
+        }
+        node.disk().corrupt();
+        return outages.note(node + "'s disk is corrupt", 0);
+    }
+
+    static boolean hasBadStore(SimNode node) {
+        return node.disk().isCorrupt()
+                || node.disk().hasQuarantine()
+                || node.disk().store().failure() != null;
     }
 }

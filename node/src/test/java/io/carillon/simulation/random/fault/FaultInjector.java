@@ -11,6 +11,7 @@ import io.carillon.simulation.world.SimNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Injects the plan's faults at random times, several at once. */
 public final class FaultInjector {
@@ -53,12 +54,18 @@ public final class FaultInjector {
     public boolean isHealthy() {
         return outages.isEmpty()
                 && operations.areFinished()
+                && withBadStore().isEmpty()
                 && run.nodes.stream()
                         .allMatch(
                                 node -> node.isReady() && !node.isPaused() && nodes.isRunning(node))
                 && (run.plan.nodes() == 1
                         || run.cluster.network().isWhole()
                                 && run.cluster.membership().isComplete());
+    }
+
+    /** The nodes whose store has failed, is corrupt or is being rebuilt. */
+    public List<SimNode> withBadStore() {
+        return run.nodes.stream().filter(DiskFaults::hasBadStore).toList();
     }
 
     public void start() {
@@ -114,8 +121,8 @@ public final class FaultInjector {
             case SLOW_NETWORK -> network.slow(node);
             case FALSE_SUSPICION -> network.suspect(node);
             case HUNG_DISK -> disks.hang(node, millis);
-            case SLOW_DISK -> disks.slow(node);
-            case FULL_DISK -> disks.fill(node);
+            case SLOW_DISK -> disks.slow(node, millis);
+            case FULL_DISK -> disks.fill(node, millis);
             case LOST_DISK -> disks.lose(node);
             case CORRUPT_DISK -> disks.corrupt(node);
             case CLOCK_STEP -> nodes.stepClock(node);
@@ -136,14 +143,24 @@ public final class FaultInjector {
         };
     }
 
-    /** Crashes, freezes or disconnects one node, or hangs its disk. Returns the other nodes. */
+    /** Crashes, freezes or disconnects one node, or breaks its disk. Returns the other nodes. */
     public List<SimNode> failOne(long millis) {
         SimNode node = run.any(run.nodes);
-        switch (run.world.upTo(4)) {
+        List<Fault> diskFaults =
+                Stream.of(Fault.SLOW_DISK, Fault.FULL_DISK, Fault.CORRUPT_DISK)
+                        .filter(run.plan::has)
+                        .toList();
+        int kind = run.world.upTo(4 + 2 * diskFaults.size());
+        switch (kind) {
             case 0 -> nodes.crash(node, millis);
             case 1 -> nodes.pause(node, millis);
             case 2 -> disks.hang(node, millis);
-            default -> network.isolate(List.of(node), millis);
+            case 3 -> network.isolate(List.of(node), millis);
+            default -> {
+                Fault fault = run.any(diskFaults);
+                inject(fault, node, millis);
+                run.injected.merge(fault, 1, Integer::sum);
+            }
         }
         run.injected.merge(Fault.TIMED_FAILOVER, 1, Integer::sum);
         return network.others(List.of(node));

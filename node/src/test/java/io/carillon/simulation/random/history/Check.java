@@ -23,7 +23,7 @@ public enum Check {
     BASELINE,
     ERROR,
     /** A full or corrupt disk costs only its node, which recovers without an operator. */
-    DISK_RECOVERY(false),
+    DISK_RECOVERY,
     /** A CONNECT whose client has given up does not take its session over. */
     ABANDONED_CONNECT,
     /** A stream's reader is notified of each message that retention took from it. */

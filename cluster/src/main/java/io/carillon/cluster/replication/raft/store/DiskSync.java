@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class DiskSync {
     private final Map<Loop, List<WriteGate>> gates = new ConcurrentHashMap<>();
     private final AtomicBoolean requested = new AtomicBoolean();
     private final ReentrantLock syncing = new ReentrantLock();
+    private final AtomicLong longestWaitMillis = new AtomicLong();
     private volatile boolean closed;
 
     /**
@@ -66,6 +68,18 @@ public final class DiskSync {
     /** How long the disk was waited for, each time. */
     public Durations syncs() {
         return disk.syncs();
+    }
+
+    /** A write has been waiting for the disk for so long. */
+    void waited(long millis) {
+        if (millis > longestWaitMillis.get()) {
+            longestWaitMillis.set(millis);
+        }
+    }
+
+    /** Roughly the longest wait for the disk since the last call. */
+    public long pollWaitMillis() {
+        return longestWaitMillis.getAndSet(0);
     }
 
     public void expectBatch(long number) {

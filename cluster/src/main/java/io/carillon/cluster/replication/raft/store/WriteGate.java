@@ -125,6 +125,7 @@ public final class WriteGate {
 
     /** The heartbeat: what nobody waits for gets to the disk, too. */
     public void tick() {
+        disk.waited(waitingMillis());
         if (durable < written && held.isEmpty()) {
             await();
         }

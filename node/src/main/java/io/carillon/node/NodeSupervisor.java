@@ -1,0 +1,172 @@
+package io.carillon.node;
+
+import io.carillon.config.EffectiveConfig;
+import io.carillon.node.StoreRecovery.Restart;
+import io.carillon.node.deployment.StartException;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
+import io.carillon.storage.rocks.StoreFiles;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the node of a process, and restarts it in that process when {@link StoreRecovery} asks for
+ * it.
+ */
+final class NodeSupervisor {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
+    private static final long RETRY_SECONDS = 5;
+
+    private final EffectiveConfig effective;
+    private final Supplier<Store> stores;
+    private final LongSupplier logLinesLost;
+    private final Consumer<Broker> closer;
+    private final StoreFiles files;
+    private final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
+
+    private volatile @Nullable Broker broker;
+    private @Nullable Store store;
+
+    /** The closer closes a node before its restart, and must not block forever. */
+    NodeSupervisor(
+            EffectiveConfig effective,
+            Supplier<Store> stores,
+            LongSupplier logLinesLost,
+            Consumer<Broker> closer) {
+        this.effective = effective;
+        this.stores = stores;
+        this.logLinesLost = logLinesLost;
+        this.closer = closer;
+        this.files = new StoreFiles(effective.config().dataDir());
+    }
+
+    /**
+     * Blocks until {@link #stop}, or until the cluster has expelled the node.
+     *
+     * @param serving called each time that the node begins to serve
+     * @return the reason of an expulsion
+     */
+    Optional<String> run(Consumer<Broker> serving) throws StartException {
+        Restart last = null;
+        while (true) {
+            try {
+                Broker node = start(last);
+                if (node == null) {
+                    return Optional.empty();
+                }
+                await(node, serving);
+                if (!node.restart().isDone()) {
+                    return Optional.ofNullable(node.stopReason().getNow(null));
+                }
+                last = node.restart().join();
+            } catch (StartException | RuntimeException e) {
+                if (isCorrupt(e) && StoreRecovery.mayRebuildAtStart(effective.config())) {
+                    LOG.error(
+                            "cannot start on the corrupt store, so it will be rebuilt: {}",
+                            e.getMessage());
+                    last = Restart.REBUILD;
+                } else if (hasDiskFailed(e) && last != null) {
+                    LOG.error(
+                            "cannot reopen the store, retrying in {} s: {}",
+                            RETRY_SECONDS,
+                            e.getMessage());
+                    last = Restart.REOPEN;
+                    stopping.copy()
+                            .completeOnTimeout(false, RETRY_SECONDS, TimeUnit.SECONDS)
+                            .join();
+                } else {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Replaces the previous node. Returns null if the process is stopping. */
+    private synchronized @Nullable Broker start(@Nullable Restart restart) throws StartException {
+        Broker previous = broker;
+        if (previous != null && !stopping.isDone()) {
+            broker = null;
+            closer.accept(previous);
+        }
+        if (stopping.isDone()) {
+            return null;
+        }
+        store = null;
+        if (restart == Restart.REBUILD) {
+            quarantine();
+        } else if (restart == Restart.REOPEN && !files.exist() && !files.hasQuarantine()) {
+            throw new StorageException(
+                    "its files are missing; check the mount of node.dataDir", null);
+        }
+        broker = new Broker(effective, this::openStore, logLinesLost);
+        return broker;
+    }
+
+    private Store openStore() {
+        store = stores.get();
+        return store;
+    }
+
+    private void quarantine() throws StartException {
+        try {
+            files.quarantine();
+        } catch (IOException e) {
+            throw new StartException("cannot move the corrupt store aside: " + e.getMessage());
+        }
+    }
+
+    private void await(Broker node, Consumer<Broker> serving) throws StartException {
+        CompletableFuture<?> ended =
+                CompletableFuture.anyOf(node.restart(), node.stopReason(), stopping);
+        try {
+            CompletableFuture.anyOf(ended, node.serving()).join();
+        } catch (CompletionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new StartException(String.valueOf(cause.getMessage()));
+        }
+        if (!ended.isDone()) {
+            serving.accept(node);
+        }
+        ended.join();
+    }
+
+    private boolean isCorrupt(Exception failure) {
+        return (failure instanceof StorageException storage && storage.isCorruption())
+                || (store != null && store.corruption() != null);
+    }
+
+    private boolean hasDiskFailed(Exception failure) {
+        return !isCorrupt(failure)
+                && (failure instanceof StorageException
+                        || (store != null && store.failure() != null));
+    }
+
+    /** Waits for a start that is in progress. */
+    synchronized void reload() {
+        current().ifPresent(Broker::reload);
+    }
+
+    /** Empty while the node starts. */
+    Optional<Broker> current() {
+        return Optional.ofNullable(broker);
+    }
+
+    /**
+     * Ends the restarts, waits for one in progress, and returns the node for the caller to close.
+     */
+    Optional<Broker> stop() {
+        stopping.complete(true);
+        synchronized (this) {
+            return current();
+        }
+    }
+}

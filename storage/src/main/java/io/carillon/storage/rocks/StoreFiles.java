@@ -1,0 +1,92 @@
+package io.carillon.storage.rocks;
+
+import io.carillon.storage.PrivateFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** The file operations with which a node recovers from a failed or corrupt store. They block. */
+public final class StoreFiles {
+    /** Holds corrupt stores, numbered from 1, until their data is rebuilt. */
+    public static final String QUARANTINE = "corrupt";
+
+    private static final int QUARANTINED_MAX = 3;
+    private static final int PROBE_BYTES = 4_096;
+
+    private final DataDirectory directory;
+    private final Path quarantine;
+
+    public StoreFiles(Path dataDir) {
+        this.directory = new DataDirectory(dataDir);
+        this.quarantine = dataDir.resolve(QUARANTINE);
+    }
+
+    public boolean exist() {
+        return !directory.isNew();
+    }
+
+    /** Whether the store is still there, and its disk completes a synced write. */
+    public boolean areWritable() {
+        if (!exist()) {
+            return false;
+        }
+        try {
+            Files.write(
+                    directory.db().resolve("probe"),
+                    new byte[PROBE_BYTES],
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.SYNC,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Moves the closed store aside, so that the next start creates an empty one. */
+    public void quarantine() throws IOException {
+        PrivateFolder.make(quarantine);
+        for (int number = 1; number <= QUARANTINED_MAX; number++) {
+            Path target = quarantine.resolve(Integer.toString(number));
+            if (!Files.exists(target)) {
+                Files.move(directory.db(), target, StandardCopyOption.ATOMIC_MOVE);
+                sync(quarantine);
+                sync(directory.path());
+                return;
+            }
+        }
+        throw new IOException(
+                quarantine
+                        + " already holds "
+                        + QUARANTINED_MAX
+                        + " corrupt stores; replace the disk");
+    }
+
+    public boolean hasQuarantine() {
+        return Files.isDirectory(quarantine.resolve("1"));
+    }
+
+    /** Deletes the first store last, since it marks the quarantine. */
+    public void deleteQuarantine() throws IOException {
+        try (Stream<Path> files = Files.walk(quarantine)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (UncheckedIOException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+}
