@@ -5,6 +5,7 @@ import io.carillon.check.access.AccessWorkload;
 import io.carillon.check.fleet.Fleet;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
+import io.carillon.check.judge.AcknowledgementWaits;
 import io.carillon.check.judge.CpuLoad;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
@@ -201,7 +202,11 @@ final class Check {
                         new LoadContext(
                                 run,
                                 brokers,
-                                file.andThen(new Progress(Check::log)),
+                                file.andThen(new Progress(Check::log))
+                                        .andThen(
+                                                options.diskScenario
+                                                        ? new AcknowledgementWaits(Check::log)
+                                                        : _ -> {}),
                                 expiryMillis());
                 LeaderMonitor _ = monitorLeaders(context);
                 ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
@@ -414,7 +419,11 @@ final class Check {
                     new Schedule(options.seed, options.faults, options.nodes, options.together);
             Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
-                nemesis.runUntil(until);
+                if (options.diskScenario) {
+                    nemesis.runDiskScenario(TimeUnit.SECONDS.toMillis(options.seconds));
+                } else {
+                    nemesis.runUntil(until);
+                }
                 finalizeUpgrade(nemesis);
             } catch (HarnessException e) {
                 String why = String.valueOf(e.getMessage());

@@ -79,6 +79,12 @@ final class CheckOptions {
     @Option(names = "--together", description = "injects two concurrent faults half of the time")
     boolean together;
 
+    @Option(
+            names = "--disk-scenario",
+            description =
+                    "fills one disk for --seconds, corrupts the second, slows the third, then fills all; takes --disks")
+    boolean diskScenario;
+
     @Option(names = "--network", description = "enables network faults (root)")
     private boolean network;
 
@@ -310,6 +316,10 @@ final class CheckOptions {
     }
 
     private List<FaultKind> parseFaults(String text) {
+        require(
+                !diskScenario
+                        || (text.isEmpty() && nodes == 3 && enabled.contains(Requirement.DISKS)),
+                "--disk-scenario takes --disks, three nodes and no --faults");
         return switch (text) {
             case "none" -> List.of();
             case "all" ->

@@ -45,6 +45,8 @@ enum Fsync {
     }
 
     private boolean loses(FaultKind fault) {
-        return fault == FaultKind.RESTORE || this != ALWAYS && TAKES_UNSYNCED.contains(fault);
+        return fault == FaultKind.RESTORE
+                || fault == FaultKind.DISK_CORRUPT
+                || this != ALWAYS && TAKES_UNSYNCED.contains(fault);
     }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * not serve it. Time spent on a failed node is the client's own. One thread.
  */
 final class ClientWaits {
+    static final String ACKNOWLEDGEMENT = "an acknowledgement";
+
     /** A client that pauses for longer after a failed CONNECT was not waiting. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -89,7 +91,7 @@ final class ClientWaits {
                         new Wait(
                                 sent.client(),
                                 connection.connect.node(),
-                                "an acknowledgement",
+                                ACKNOWLEDGEMENT,
                                 from,
                                 now));
             }

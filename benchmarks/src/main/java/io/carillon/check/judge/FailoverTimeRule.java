@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  * until another one begins, since two faults may cost the quorum.
  */
 final class FailoverTimeRule implements Rule {
-    private static final Set<String> NODE_FAILURES = Set.of("kill", "pause");
+    private static final Set<String> NODE_FAILURES =
+            Set.of("kill", "pause", "disk-filled", "disk-corrupt", "disk-delayed");
     private static final String LATENCY = "latency";
 
     private static final class Outage {

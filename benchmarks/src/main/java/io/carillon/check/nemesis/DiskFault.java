@@ -7,6 +7,8 @@ public enum DiskFault {
     SLOW("is slow"),
     /** The node is ended and started again once there is room, as its operator would. */
     FULL("is full"),
+
+    DELAYED("delays each sync by a second"),
     /** Writes and syncs fail; the node is ended and started again on the disk as it was. */
     FAILS("fails");
 

@@ -81,6 +81,22 @@ public sealed interface Fault {
         }
     }
 
+    /** Another program fills these disks. The nodes have to recover by themselves. */
+    record FullDisks(List<Integer> nodes, long millis) implements Fault {
+        @Override
+        public String toString() {
+            return "no disk space on %s for %d ms".formatted(names(nodes), millis);
+        }
+    }
+
+    /** A bit flips in a table file. The fault lasts until the node has rebuilt its store. */
+    record CorruptTable(int node) implements Fault {
+        @Override
+        public String toString() {
+            return "a table file of " + names(List.of(node)) + " is corrupt";
+        }
+    }
+
     /**
      * A disk hangs, so that much waits to be synced; then its node is ended, and starts again.
      *
@@ -192,7 +208,10 @@ public sealed interface Fault {
      * other copy of what that has lost.
      */
     default boolean contradicts(Fault other) {
-        if (this instanceof Restore || other instanceof Restore) {
+        if (this instanceof Restore
+                || other instanceof Restore
+                || this instanceof CorruptTable
+                || other instanceof CorruptTable) {
             return true;
         }
         if (setsClocks() && other.setsClocks()) {
@@ -230,6 +249,8 @@ public sealed interface Fault {
             case Slow slow -> Set.of(slow.node());
             case Restart restart -> new HashSet<>(restart.nodes());
             case KillWhilePaused both -> Set.of(both.killed(), both.paused());
+            case FullDisks full -> new HashSet<>(full.nodes());
+            case CorruptTable table -> Set.of(table.node());
             case BadDisk disk -> Set.of(disk.node());
             case KillWhileHanging disk -> Set.of(disk.node());
             case Scale scale -> Set.of(scale.node());

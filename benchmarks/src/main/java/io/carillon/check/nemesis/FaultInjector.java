@@ -14,6 +14,7 @@ public final class FaultInjector {
     private static final int HANGS_MILLIS = 400;
 
     private static final int WORKS_MILLIS = 100;
+    private static final int SYNC_DELAY_MILLIS = 1_000;
 
     /** How long a process that stood still may take to notice. */
     private static final int NOTICES_MILLIS = 1_000;
@@ -96,6 +97,8 @@ public final class FaultInjector {
             }
             case Fault.BadDisk(int node, DiskFault problem, long millis) ->
                     badDisk(node, problem, millis);
+            case Fault.FullDisks(List<Integer> nodes, long millis) -> fill(nodes, millis);
+            case Fault.CorruptTable(int node) -> target.corruptTable(node);
             case Fault.KillWhileHanging(int node, boolean power, long hangsMillis, long millis) -> {
                 target.hangDisk(node, true);
                 sleep(hangsMillis);
@@ -206,6 +209,12 @@ public final class FaultInjector {
                 }
                 target.awaitReady(node);
             }
+            case DELAYED -> {
+                for (long spent = 0; spent < millis; spent += SYNC_DELAY_MILLIS) {
+                    hang(node, SYNC_DELAY_MILLIS);
+                }
+                target.awaitReady(node);
+            }
             case FULL -> {
                 target.fillDisk(node);
                 replace(node, millis);
@@ -214,6 +223,18 @@ public final class FaultInjector {
                 target.failDisk(node);
                 replace(node, millis);
             }
+        }
+    }
+
+    private void fill(List<Integer> nodes, long millis) throws InterruptedException {
+        for (int node : nodes) {
+            target.fillDisk(node);
+        }
+        sleep(millis);
+        nodes.forEach(target::freeDisk);
+        sleep(NOTICES_MILLIS);
+        for (int node : nodes) {
+            target.awaitReady(node);
         }
     }
 

@@ -61,7 +61,14 @@ public enum FaultKind {
     ZONE(
             3,
             Requirement.NOTHING,
-            "all nodes of one of three zones fail silently, and later restart");
+            "all nodes of one of three zones fail silently, and later restart"),
+    DISK_FILLED(
+            1,
+            Requirement.DISKS,
+            "another program fills a disk for a while; the node must recover by itself"),
+    ALL_DISKS_FILLED(2, Requirement.DISKS, "another program fills all disks for a while"),
+    DISK_CORRUPT(3, Requirement.DISKS, "a bit of a table file flips; the node must rebuild itself"),
+    DISK_DELAYED(1, Requirement.DISKS, "a disk takes a second for each sync");
 
     /** A facility that the nodes need for a fault. */
     public enum Requirement {

@@ -37,6 +37,16 @@ public interface FaultTarget {
     /** Leaves no room on its disk, until it is mended. */
     void fillDisk(int node) throws InterruptedException;
 
+    /** Undoes {@link #fillDisk} while the node runs. */
+    default void freeDisk(int node) {
+        throw new HarnessException("these brokers have no disks of their own");
+    }
+
+    /** Corrupts a table file, and waits until the node has replaced it. */
+    default void corruptTable(int node) {
+        throw new HarnessException("it is not known where these brokers store");
+    }
+
     /** Lets all writes to its disk fail, until it is mended. */
     void failDisk(int node);
 

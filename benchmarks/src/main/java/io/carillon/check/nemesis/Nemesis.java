@@ -17,6 +17,8 @@ import java.util.function.LongSupplier;
  * Called by one thread; each fault has its own while it lasts.
  */
 public final class Nemesis {
+    private static final int SCENARIO_GAP_MILLIS = 5_000;
+
     private final FaultInjector injector;
     private final Schedule schedule;
     private final LongSupplier nanos;
@@ -65,6 +67,31 @@ public final class Nemesis {
         inflict(exchange);
         TimeUnit.MILLISECONDS.sleep(mixedMillis);
         inflict(exchange);
+    }
+
+    /** Gives each of three nodes another disk fault in turn, and then fills all of their disks. */
+    public void runDiskScenario(long fullMillis) throws InterruptedException {
+        for (ScheduledFault fault :
+                List.of(
+                        new ScheduledFault(
+                                SCENARIO_GAP_MILLIS,
+                                FaultKind.DISK_FILLED,
+                                new Fault.FullDisks(List.of(0), fullMillis)),
+                        new ScheduledFault(
+                                SCENARIO_GAP_MILLIS,
+                                FaultKind.DISK_CORRUPT,
+                                new Fault.CorruptTable(1)),
+                        new ScheduledFault(
+                                SCENARIO_GAP_MILLIS,
+                                FaultKind.DISK_DELAYED,
+                                new Fault.BadDisk(2, DiskFault.DELAYED, fullMillis / 3)),
+                        new ScheduledFault(
+                                SCENARIO_GAP_MILLIS,
+                                FaultKind.ALL_DISKS_FILLED,
+                                new Fault.FullDisks(List.of(0, 1, 2), fullMillis / 3)))) {
+            inflict(List.of(fault));
+        }
+        TimeUnit.MILLISECONDS.sleep(SCENARIO_GAP_MILLIS);
     }
 
     /** How many there were. */

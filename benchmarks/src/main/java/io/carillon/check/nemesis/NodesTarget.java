@@ -7,6 +7,8 @@ import io.carillon.testing.HarnessException;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Lan;
+import io.carillon.testing.cluster.TableFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +113,33 @@ public final class NodesTarget implements FaultTarget {
     @Override
     public void fillDisk(int node) {
         node(node).disk().fill();
+    }
+
+    @Override
+    public void freeDisk(int node) {
+        node(node).disk().free();
+    }
+
+    @Override
+    public void corruptTable(int number) {
+        ClusterNode node = node(number);
+        if (TableFiles.largest(node.dataDir()).isEmpty()) { // a start flushes the write-ahead log
+            node.terminate();
+            node.launch();
+            node.awaitReady();
+        }
+        node.process().pause();
+        Path table;
+        try {
+            table = TableFiles.corruptLargest(node.dataDir());
+        } finally {
+            node.process().resume();
+        }
+        Path quarantine = node.dataDir().resolve("corrupt");
+        node.await(
+                "it found the corruption", () -> !Files.exists(table) || Files.exists(quarantine));
+        node.await("it was rebuilt", () -> !Files.exists(quarantine));
+        node.awaitReady();
     }
 
     @Override

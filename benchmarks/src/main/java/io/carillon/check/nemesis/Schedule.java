@@ -213,6 +213,10 @@ public final class Schedule {
             case DISK_SLOW -> new Fault.BadDisk(first, DiskFault.SLOW, millis);
             case DISK_FULL -> new Fault.BadDisk(first, DiskFault.FULL, millis);
             case DISK_FAILS -> new Fault.BadDisk(first, DiskFault.FAILS, millis);
+            case DISK_FILLED -> new Fault.FullDisks(List.of(first), 3 * millis);
+            case ALL_DISKS_FILLED -> new Fault.FullDisks(List.copyOf(all), 3 * millis);
+            case DISK_CORRUPT -> new Fault.CorruptTable(first);
+            case DISK_DELAYED -> new Fault.BadDisk(first, DiskFault.DELAYED, 3 * millis);
             case HANG_KILL -> killWhileHanging(first, false, millis);
             case POWER -> killWhileHanging(first, true, millis);
             case CLOCK_AHEAD -> new Fault.WrongClock(first, offMillis(), clockMillis());

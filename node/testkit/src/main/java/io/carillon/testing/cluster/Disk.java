@@ -97,6 +97,8 @@ public final class Disk implements AutoCloseable {
         try {
             long bytes = Files.getFileStore(inner).getUsableSpace();
             Commands.run("fallocate", "-l", Long.toString(bytes), fillerFile().toString());
+            // Root may also use the reserved blocks. This takes what is left, and then fails.
+            Commands.attempt("fallocate", "-l", SIZE_MAX, fillerFile().toString());
         } catch (IOException e) {
             throw new HarnessException(inner + " cannot be filled: " + e, e);
         }
@@ -121,6 +123,11 @@ public final class Disk implements AutoCloseable {
     public void repair() {
         resume();
         remount();
+        free();
+    }
+
+    /** Undoes {@link #fill}. */
+    public void free() {
         try {
             Files.deleteIfExists(fillerFile());
         } catch (IOException e) {
