@@ -212,6 +212,8 @@ acl:
   #mosquittoSemantics: false
   # Accept a client whose will is not permitted and drop the will, instead of rejecting the client
   #dropDeniedWill: false
+  # How long a persistent session keeps the messages of a topic after its client lost the permission
+  #withholdTimeout: 3d
 
 # MQTT limits and features. Limits apply per client unless stated otherwise.
 mqtt:

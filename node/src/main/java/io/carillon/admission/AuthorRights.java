@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.ReadRights;
 import io.carillon.shard.api.ReplayRights;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -22,9 +23,15 @@ public final class AuthorRights implements PublishRights {
     private final OfflineAccess access;
     private final BooleanSupplier hasRules;
     private final InstantSource clock;
+    private final ReadRights readers;
     private volatile long nextLogMillis;
 
-    public AuthorRights(OfflineAccess access, BooleanSupplier hasRules, InstantSource clock) {
+    public AuthorRights(
+            OfflineAccess access,
+            BooleanSupplier hasRules,
+            InstantSource clock,
+            ReadRights readers) {
+        this.readers = readers;
         this.access = access;
         this.hasRules = hasRules;
         this.clock = clock;
@@ -69,5 +76,10 @@ public final class AuthorRights implements PublishRights {
     @Override
     public boolean allowsAll() {
         return !hasRules.getAsBoolean();
+    }
+
+    @Override
+    public ReadRights readers() {
+        return readers;
     }
 }

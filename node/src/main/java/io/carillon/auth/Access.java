@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -194,6 +195,11 @@ public final class Access {
     /** Whether the client may get a message of that topic, however it subscribed. */
     public boolean mayReceive(Identity identity, Topic topic) {
         return authorizer.mayReceive(identity, topic);
+    }
+
+    /** See {@link Authorizer#readable}. */
+    public TopicScope readable(Identity identity, String pattern) {
+        return authorizer.readable(identity, pattern).relativeTo(pattern);
     }
 
     /** True if there is nothing that the client may not do, until the generation changes. */

@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.util.Set;
 
 /**
@@ -24,6 +25,13 @@ public interface Authorizer {
      */
     default boolean mayReceive(Identity identity, Topic topic) {
         return maySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
+    }
+
+    /**
+     * The topics of a pattern that {@link #mayReceive} allows. It may have more, but lacks none.
+     */
+    default TopicScope readable(Identity identity, String pattern) {
+        return TopicScope.of(pattern);
     }
 
     /** True if there is nothing that the client may not do, until the generation changes. */

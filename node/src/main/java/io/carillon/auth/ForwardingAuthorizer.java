@@ -3,6 +3,7 @@ package io.carillon.auth;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.util.Set;
 
 /** Leaves every decision that it does not override to other rules. */
@@ -72,5 +73,10 @@ public interface ForwardingAuthorizer extends Authorizer {
     @Override
     default Set<String> listeners() {
         return rules().listeners();
+    }
+
+    @Override
+    default TopicScope readable(Identity identity, String pattern) {
+        return rules().readable(identity, pattern);
     }
 }

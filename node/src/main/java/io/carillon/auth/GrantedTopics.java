@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import io.carillon.topic.TopicSets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,17 @@ public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
     public AccessDecision whyReceive(Identity identity, Topic topic) {
         List<TopicFilter> granted = identity.grant().subscribe();
         return holds(granted, topic.name()) ? rules.whyReceive(identity, topic) : beyond(granted);
+    }
+
+    @Override
+    public TopicScope readable(Identity identity, String pattern) {
+        List<TopicFilter> granted = identity.grant().subscribe();
+        TopicScope allowed = rules.readable(identity, pattern);
+        return granted == null
+                ? allowed
+                : TopicScope.union(
+                        granted.stream()
+                                .map(each -> allowed.intersect(TopicScope.of(each.pattern()))));
     }
 
     private static boolean holds(@Nullable List<TopicFilter> granted, String topic) {

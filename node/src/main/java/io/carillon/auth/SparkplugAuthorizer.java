@@ -4,6 +4,10 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.topic.TopicScope;
+import io.carillon.topic.TopicSets;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Lets no client write a birth certificate, and only those read it that may also read the original.
@@ -43,6 +47,18 @@ public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthori
     @Override
     public boolean filtersDeliveries(Identity identity) {
         return !rules.allowsAll(identity);
+    }
+
+    @Override
+    public TopicScope readable(Identity identity, String pattern) {
+        String prefix = SparkplugTopics.CERTIFICATES;
+        TopicScope allowed = rules.readable(identity, pattern);
+        if (!TopicSets.overlap(pattern, prefix + "#") || rules.allowsAll(identity)) {
+            return allowed;
+        }
+        TopicScope certificates = rules.readable(identity, "#").below(prefix);
+        return TopicScope.union(
+                Stream.of(allowed.minus(List.of(prefix + "+/#")), allowed.intersect(certificates)));
     }
 
     /** Ordered rules decide separately on subscribing and receiving. */

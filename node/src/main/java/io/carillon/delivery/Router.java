@@ -77,6 +77,7 @@ public final class Router implements MessageRouter, ShardRouter {
         this.provenance = features.provenance();
         this.catalog = features.streams();
         this.trie = trie;
+        trie.announceScopesWhen(features.gate(Capability.READ_SCOPES));
         this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
@@ -247,7 +248,7 @@ public final class Router implements MessageRouter, ShardRouter {
         }
         List<SharedSelection.One> each = new ArrayList<>(groups.length);
         for (SharedGroup group : groups) {
-            Target member = group.pick(null);
+            Target member = group.pickFor(topic);
             if (member != null) {
                 each.add(one(group.filter(), member));
             }
@@ -295,8 +296,9 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     @Override
-    public SharedSelection choose(TopicFilter sharedFilter) {
-        Target member = trie.pickFor(sharedFilter, null);
+    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
+        Target member =
+                trie.hasTaker(sharedFilter, topic) ? trie.pickFor(sharedFilter, topic) : null;
         return member == null
                 ? SharedSelection.NONE
                 : new SharedSelection(List.of(one(sharedFilter, member)), true);
@@ -328,7 +330,7 @@ public final class Router implements MessageRouter, ShardRouter {
             TopicFilter sharedFilter,
             String leavingClientId,
             Receipt receipt) {
-        Target member = trie.pickFor(sharedFilter, null);
+        Target member = trie.pickFor(sharedFilter, publication.message().topic());
         if (member == null) {
             receipt.done(NO_SUBSCRIBERS);
         } else if (publication.sequence() == null
@@ -358,7 +360,7 @@ public final class Router implements MessageRouter, ShardRouter {
             if (!selection.isEmpty() && selection.has(group.filter().text())) {
                 continue;
             }
-            Target member = group.pick(null);
+            Target member = group.pickFor(publication.message().topic());
             if (member != null && !deliverAtEventLoop(publication, member)) {
                 if (further.isEmpty()) {
                     further = new ArrayList<>(match.groups().length);

@@ -56,6 +56,8 @@ public enum Capability {
     /** A leader asks a connection's node whether the client still waits for its CONNACK. */
     CONNECT_PROBES(FeatureLevel.V4),
     SHARED_TICKET_KEYS(FeatureLevel.V4),
+    /** Subscriptions store what their client could read, and shared routes announce it. */
+    READ_SCOPES(FeatureLevel.V4),
     ;
 
     private final int level;

@@ -3,6 +3,7 @@ package io.carillon.node;
 import io.carillon.address.AddressGroups;
 import io.carillon.admission.AuthorRights;
 import io.carillon.admission.OfflineAccess;
+import io.carillon.admission.SessionRights;
 import io.carillon.auth.Access;
 import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthException;
@@ -308,7 +309,13 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         return new AuthorRights(
                 new OfflineAccess(access),
                 () -> !rules.files().isEmpty() || stored.hasRules(),
-                clock);
+                clock,
+                new SessionRights(
+                        access,
+                        rules,
+                        stored,
+                        webhook.isPresent() || config.auth().jwt().isPresent(),
+                        config.get(AclKeys.WITHHOLD_TIMEOUT)));
     }
 
     /** A user as a client whose ID is its name; empty if it is unknown or disabled. */

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
+import java.util.List;
 import java.util.Set;
 
 /** The format on disk of every row: what stands behind a key. Each starts with its version. */
@@ -22,6 +23,7 @@ public final class Rows {
     private static final int SENT_MAX = 8;
     private static final int REPLAY = 1;
     private static final int STREAM = 2;
+    private static final int ACCESS = 4;
 
     /** What an author usually takes beside its client id. */
     private static final int AUTHOR_BYTES = 24;
@@ -68,14 +70,21 @@ public final class Rows {
         row.putNumber(subscription.identifier());
         ReplayCursor replay = stored.replay();
         boolean reads = !stored.stream().equals(StreamCursor.INITIAL);
-        if (replay != null || reads) {
-            row.putByte((replay == null ? 0 : REPLAY) | (reads ? STREAM : 0));
+        List<AccessPeriod> access = stored.access();
+        if (replay != null || reads || access != null) {
+            row.putByte(
+                    (replay == null ? 0 : REPLAY)
+                            | (reads ? STREAM : 0)
+                            | (access == null ? 0 : ACCESS));
         }
         if (replay != null) {
             replay.putTo(row);
         }
         if (reads) {
             stored.stream().putTo(row);
+        }
+        if (access != null) {
+            AccessPeriod.putAll(row, access);
         }
         return row.toBytes();
     }
@@ -93,9 +102,8 @@ public final class Rows {
                     return new SubscriptionRow(
                             subscription,
                             (cursors & REPLAY) == 0 ? null : ReplayCursor.from(row),
-                            (cursors & STREAM) == 0
-                                    ? StreamCursor.INITIAL
-                                    : StreamCursor.from(row));
+                            (cursors & STREAM) == 0 ? StreamCursor.INITIAL : StreamCursor.from(row),
+                            (cursors & ACCESS) == 0 ? null : AccessPeriod.getAll(row));
                 });
     }
 

@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.AccessPeriod;
 import io.carillon.record.InboundRow;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.ReplayCursor;
@@ -34,6 +35,7 @@ public final class DurableSession {
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     private Map<String, ReplayCursor> replays = Map.of();
     private Map<String, StreamCursor> streams = Map.of();
+    private @Nullable Map<String, List<AccessPeriod>> access;
     private SessionRow row;
     private long subscriptionBytes;
     private boolean ended;
@@ -62,6 +64,9 @@ public final class DurableSession {
         put(stored.subscription());
         setReplay(stored.subscription().filter().text(), stored.replay());
         setStream(stored.subscription().filter().text(), stored.stream());
+        if (stored.access() != null) {
+            setAccess(stored.subscription().filter().text(), stored.access());
+        }
     }
 
     /** Takes back the highest number that was ever given to a message of the client. */
@@ -126,12 +131,33 @@ public final class DurableSession {
         }
     }
 
+    /** The stored periods of the filters that have any; null if the session has no such record. */
+    public @Nullable Map<String, List<AccessPeriod>> access() {
+        return access;
+    }
+
+    /** Sets what the subscription's next row will store. */
+    public void setAccess(String filter, List<AccessPeriod> periods) {
+        if (access == null || access.isEmpty()) {
+            access = periods.isEmpty() ? Map.of() : new LinkedHashMap<>(2);
+        }
+        if (!periods.isEmpty()) {
+            access.put(filter, periods);
+        } else if (access.containsKey(filter)) {
+            access.remove(filter);
+        }
+    }
+
     /** The record that stores a subscription with its cursors. */
     public SubscriptionSaved saved(Subscription subscription, @Nullable ReplayCursor replay) {
         StreamCursor stream =
                 streams.getOrDefault(subscription.filter().text(), StreamCursor.INITIAL);
+        List<AccessPeriod> periods =
+                access == null
+                        ? null
+                        : access.getOrDefault(subscription.filter().text(), List.of());
         return new SubscriptionSaved(
-                row.session(), new SubscriptionRow(subscription, replay, stream));
+                row.session(), new SubscriptionRow(subscription, replay, stream, periods));
     }
 
     public boolean hasSharedSubscription() {
@@ -244,6 +270,9 @@ public final class DurableSession {
             // May be refused: then it must be found by who takes the session out of the trie.
             effects.append(new SubscriptionRemoved(row.session(), filter));
             subscriptions.remove(filter);
+            if (access != null) {
+                setAccess(filter, List.of());
+            }
             if (!streams.isEmpty()) {
                 streams.remove(filter);
             }

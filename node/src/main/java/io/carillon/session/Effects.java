@@ -33,4 +33,9 @@ public interface Effects {
 
     /** True while the connection can't take more packets. */
     boolean congested();
+
+    /** True if the client never had the permission for this entry, or lost it too long ago. */
+    default boolean isForfeited(Queued queued) {
+        return false;
+    }
 }

@@ -232,6 +232,16 @@ public final class OutboxSender {
             return;
         }
         queue.sent(next.seq());
+        if (effects.isForfeited(next)) {
+            if (!again) {
+                unreserve(next.seq());
+            } else if (next.qos() == QoS.EXACTLY_ONCE) {
+                queue.setAside(next).reserve(next.seq(), packetId); // the client may hold it
+            }
+            effects.dropped(next, DropListener.Cause.NOT_ALLOWED);
+            queue.remove(next, QueueExit.NOT_AUTHORIZED, effects);
+            return;
+        }
         if (!next.qos().acknowledged()) {
             if (!again) {
                 effects.send(publish(next, message, false, 0));

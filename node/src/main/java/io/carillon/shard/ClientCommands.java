@@ -62,6 +62,7 @@ final class ClientCommands {
                 client,
                 session,
                 command,
+                true,
                 suback -> {
                     ClientChannel channel = client.channel;
                     if (channel != null && client.attachment == attachment) {
@@ -75,6 +76,7 @@ final class ClientCommands {
             Client client,
             DurableSession session,
             SubscribeCommand command,
+            boolean byClient,
             Consumer<Suback> response) {
         shard.journal().requireRoom();
         broadcasts.catchUp(List.of(client));
@@ -110,6 +112,11 @@ final class ClientCommands {
                     if (refusal != null) {
                         reasons.add(refusal);
                         continue;
+                    }
+                    if (existing == null) {
+                        client.requireSubscriber()
+                                .access()
+                                .subscribing(subscription.filter(), byClient);
                     }
                     if (start == null) {
                         RetainedFeed.of(shard, client, session, scheduler)
@@ -262,6 +269,7 @@ final class ClientCommands {
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
                 shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());
+                client.requireSubscriber().access().unsubscribed(filter);
                 if (client.readers != null) {
                     client.readers.unsubscribe(filter);
                 }

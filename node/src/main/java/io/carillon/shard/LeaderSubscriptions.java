@@ -73,6 +73,7 @@ public final class LeaderSubscriptions {
                         List.of(
                                 new SubscribeCommand.Granted(
                                         withClientOptions(client, subscription), start))),
+                false,
                 suback -> {
                     boolean refused = suback.reasons().getFirst().isError();
                     shard.metrics().subscriptionsAdded.add(refused ? 0 : 1);

@@ -24,6 +24,7 @@ import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
+import io.carillon.shard.queue.AccessReview;
 import io.carillon.shard.queue.BudgetMonitor;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.MessageExpiry;
@@ -71,6 +72,7 @@ final class Leadership {
     private final SendScheduler scheduler;
     private final QueueSampler queueRounds;
     private final MessageExpiry messageExpiry;
+    private final AccessReview accessReview;
     private final PublishIntake intake;
     private final BudgetMonitor budget;
     private final ShardOutbox outbox;
@@ -92,6 +94,9 @@ final class Leadership {
         this.sessions = new Sessions(context);
         this.messageExpiry = new MessageExpiry(context, sessions.evicted(), scheduler);
         this.attachments = new Attachments(context, sessions, scheduler, presence, this::admit);
+        this.accessReview =
+                new AccessReview(
+                        context, sessions.evicted(), scheduler, sessions.holding()::moveToReader);
         this.commands =
                 new ClientCommands(
                         context, scheduler, sessions.evicted().loadedFanOut(), sessions.holding());
@@ -272,6 +277,7 @@ final class Leadership {
             outbox.tick();
             fillOutbox();
             messageExpiry.tick();
+            accessReview.tick();
         }
         streams.tick();
     }

@@ -5,6 +5,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.DropRecord;
@@ -29,6 +30,7 @@ import io.carillon.shard.queue.SequenceCheck;
 import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ReadAccess;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.stream.ShardStreams;
@@ -36,6 +38,7 @@ import io.carillon.storage.StorageException;
 import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,7 +147,11 @@ final class PublishIntake {
                 Target member =
                         message.publication().source() == Source.RETURNED
                                 ? null
-                                : shard.trie().pickAt(TopicFilter.of(group), shard.deliveryLoop());
+                                : shard.trie()
+                                        .pickAt(
+                                                TopicFilter.of(group),
+                                                shard.deliveryLoop(),
+                                                message.publication().message().topic());
                 yield member == null ? Targets.NONE : member.alone();
             }
             case Purpose.Retaining _, Purpose.Delaying _, Purpose.Appending _ -> Targets.NONE;
@@ -283,7 +290,8 @@ final class PublishIntake {
                 }
             }
             case Purpose.Member(String group, long _) -> {
-                if (isPresent(QueueWriter.sharedMember(arrival.targets))) {
+                Target member = QueueWriter.sharedMember(arrival.targets);
+                if (member != null && isPresent(member) && !isForAnother(publication, member)) {
                     queues.enqueue(publication, arrival.targets, receipt);
                 } else {
                     queues.respond(receipt, hold(arrival, group));
@@ -292,14 +300,37 @@ final class PublishIntake {
         }
     }
 
-    private static boolean isPresent(@Nullable Target member) {
-        return member != null
-                && member.subscriber() instanceof DurableSubscriber subscriber
+    private static boolean isPresent(Target member) {
+        return member.subscriber() instanceof DurableSubscriber subscriber
                 && !subscriber.session().ended()
                 && !subscriber.isEvicted();
     }
 
-    /** Its member has left. Stored together with its number, it goes to only one other. */
+    /** Whether the member was picked by outdated permissions, and another one should get it. */
+    private boolean isForAnother(Publication publication, Target member) {
+        Topic topic = publication.message().topic();
+        TopicFilter group = Objects.requireNonNull(member.sharedFilter());
+        DurableSubscriber subscriber = (DurableSubscriber) member.subscriber();
+        ReadAccess.Verdict verdict = subscriber.access().verdict(topic);
+        if (verdict == ReadAccess.Verdict.READABLE) {
+            return false;
+        }
+        if (!shard.trie().picksByTopic()) {
+            subscriber.skipForAWhile(shard);
+            return shard.trie().hasReadyOrBusyMember(group, topic);
+        }
+        return shard.trie().hasReader(group, topic)
+                || (verdict == ReadAccess.Verdict.DENIED
+                        && !subscriber.withholdable(group).includes(topic)
+                        && (shard.trie().hasTaker(group, topic)
+                                || publication.source() == Source.HANDOVER
+                                || !shard.publisher().get().isInSync()));
+    }
+
+    /**
+     * Its member has left or may not read it. Stored together with its number, it goes to only one
+     * other.
+     */
     private PublishOutcome hold(Arrival arrival, String group) {
         if (!shard.journal().isOpen()) {
             return shard.journal().failure();

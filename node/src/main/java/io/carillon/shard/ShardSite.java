@@ -16,6 +16,7 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.state.Loans;
+import io.carillon.shard.state.ReviewRequests;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
@@ -111,6 +112,7 @@ record ShardSite(
                 sessionQuota,
                 diskSpace,
                 rights,
+                new ReviewRequests(),
                 watcher,
                 retained,
                 settings,

@@ -14,6 +14,7 @@ import io.carillon.session.QueueExit;
 import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ReadAccess;
 import io.carillon.shard.state.ShardContext;
 import java.util.HashMap;
 import java.util.Map;
@@ -87,11 +88,21 @@ final class UnsentMessages {
         if (message == null) {
             return; // the client sent a PUBREC unasked, and owes a PUBCOMP
         }
+        ReadAccess access = client.requireSubscriber().access();
+        if (!access.refresh()) {
+            shard.reviews().add(client.id);
+        }
         if (entry.sharedFilter() != null) {
-            client.requireSubscriber().skipForAWhile(shard);
+            boolean avoided = !access.mayRead(message.topic()) && shard.trie().picksByTopic();
+            if (!avoided) {
+                client.requireSubscriber().skipForAWhile(shard);
+            }
+            Runnable removal = () -> remove(item, QueueExit.MOVED);
             // A QoS 2 message that the client may already have goes to nobody else [MQTT-4.8.2-5].
             if (!(item.dup() && item.qos() == QoS.EXACTLY_ONCE)
-                    && holding.reassign(entry, () -> remove(item, QueueExit.MOVED))) {
+                    && (avoided
+                            ? holding.moveToReader(entry, removal)
+                            : holding.reassign(entry, removal))) {
                 return;
             }
         }
@@ -109,7 +120,7 @@ final class UnsentMessages {
         }
         if (!sender.hasWithheld() && outbox.size().withheld() == 0) {
             LOG.warn(
-                    "withholding queued messages from client {}: it may not receive {}; they are kept until they expire or the queue is full; restore the permission or remove the subscription",
+                    "withholding queued messages from client {}: it may not receive {}; they are kept for acl.withholdTimeout, or until the queue is full; restore the permission or remove the subscription",
                     client.id,
                     DropRecord.shortened(topic.name()));
         }

@@ -1,9 +1,11 @@
 package io.carillon.topic;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,14 +71,41 @@ final class ClusterSharedGroup extends SharedGroup {
     }
 
     /** The next member of one party; see {@link TopicTrie#pickHere}. */
-    @Nullable Target pickHere(int party, @Nullable Subscriber exclude) {
+    @Nullable Target pickHere(int party, Topic topic) {
         PartyShare share = shareOf(party);
-        return share == null ? null : share.members().pick(exclude);
+        return share == null ? null : share.members().pickFor(topic);
     }
 
     @Override
-    @Nullable Target pickAt(int deliveryLoop) {
-        return pickHere(deliveryLoops.partyOfLoop(deliveryLoop), null);
+    @Nullable Target pickAt(int deliveryLoop, Topic topic) {
+        return pickHere(deliveryLoops.partyOfLoop(deliveryLoop), topic);
+    }
+
+    @Override
+    void offerTo(Candidates candidates) {
+        for (Share share : shares) {
+            switch (share) {
+                case PartyShare here -> here.members().offerTo(candidates);
+                case RemoteShare far -> candidates.consider(far);
+            }
+        }
+    }
+
+    @Override
+    void noteScope(Subscriber member) {
+        super.noteScope(member);
+        PartyShare share = shareOf(deliveryLoops.partyOfLoop(member.deliveryLoop()));
+        if (share != null) {
+            share.members().noteScope(member);
+        }
+    }
+
+    /** See {@link Readership#of}. */
+    List<Readership> readers(int party) {
+        PartyShare share = shareOf(party);
+        return share == null || !share.members().isRestricted()
+                ? List.of()
+                : Readership.of(share.members());
     }
 
     @Override
@@ -155,6 +184,9 @@ final class ClusterSharedGroup extends SharedGroup {
 
     /** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
     boolean put(RemoteShare share) {
+        if (!share.readers().isEmpty()) {
+            restrict();
+        }
         return put(share.target().subscriber(), share);
     }
 

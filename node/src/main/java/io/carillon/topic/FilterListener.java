@@ -1,6 +1,7 @@
 package io.carillon.topic;
 
 import io.carillon.mqtt.packet.TopicFilter;
+import java.util.List;
 
 /**
  * Hears what each party of subscribers on this node wants, so that other nodes can be told; see
@@ -44,6 +45,17 @@ public interface FilterListener {
      *     those that are {@link Subscriber#full}
      */
     void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled);
+
+    /** The same, with their permissions unless all may read everything. */
+    default void members(
+            int party,
+            TopicFilter sharedFilter,
+            int connected,
+            int total,
+            int stalled,
+            List<Readership> readers) {
+        members(party, sharedFilter, connected, total, stalled);
+    }
 
     /** The party now wants these partitions of a filter; after {@link #first} it wants all. */
     default void partitions(int party, TopicFilter filter, Partitions wanted) {}

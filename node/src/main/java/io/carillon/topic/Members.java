@@ -1,5 +1,6 @@
 package io.carillon.topic;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -60,18 +61,28 @@ final class Members extends SharedGroup {
     }
 
     @Override
+    void offerTo(Candidates candidates) {
+        members.forEach(candidates::consider);
+    }
+
+    @Override
     boolean hasReadyMember() {
         return next(members, 0, null, Availability.READY) >= 0;
     }
 
     /** {@inheritDoc} It is nobody's turn: who is asked for was chosen before. */
     @Override
-    @Nullable Target pickAt(int deliveryLoop) {
+    @Nullable Target pickAt(int deliveryLoop, Topic topic) {
         Target found = null;
         for (Target[] chunk : members.chunks()) {
             for (Target member : chunk) {
                 if (member.subscriber().deliveryLoop() == deliveryLoop
-                        && (found == null || !found.subscriber().online())) {
+                        && (found == null
+                                || (member.subscriber().readable(filter()).includes(topic)
+                                        && !(found.subscriber().online()
+                                                && found.subscriber()
+                                                        .readable(filter())
+                                                        .includes(topic))))) {
                     found = member;
                 }
             }

@@ -1,9 +1,11 @@
 package io.carillon.topic;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The members elsewhere that one stand-in stands for. Immutable. */
-record RemoteShare(Target target, int connected, int total, int stalled) implements Share {
+record RemoteShare(Target target, int connected, int total, int stalled, List<Readership> readers)
+        implements Share {
     @Override
     public int weight(Availability wanted) {
         return switch (wanted) {

@@ -1,6 +1,8 @@
 package io.carillon.topic;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Members change inside the trie's writer lock; any thread may pick.
  */
 public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
+    private static final int TURNS = 127;
+
     private final TopicFilter filter;
+
+    /** Null until a member may read only a part of the filter. */
+    private volatile @Nullable AtomicIntegerArray turns;
 
     SharedGroup(TopicFilter filter) {
         this.filter = filter;
@@ -43,16 +50,60 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
 
     abstract @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted);
 
+    /**
+     * Like {@link #pick(Subscriber)}, among the members that may read a topic, or else withhold it.
+     * If there are none, any member gets it, and counts the drop.
+     */
+    public final @Nullable Target pickFor(Topic topic) {
+        AtomicIntegerArray byTopic = turns;
+        Target member = byTopic == null ? null : candidates(topic).pick(byTopic);
+        return member == null ? pick(null) : member;
+    }
+
+    final Candidates candidates(Topic topic) {
+        Candidates found = new Candidates(filter, topic);
+        offerTo(found);
+        return found;
+    }
+
+    abstract void offerTo(Candidates candidates);
+
+    /** From now on members are picked by topic. For the writer. */
+    final void restrict() {
+        if (turns == null) {
+            turns = new AtomicIntegerArray(TURNS);
+        }
+    }
+
+    final boolean isRestricted() {
+        return turns != null;
+    }
+
+    /** A member has joined, or its permissions have changed. For the writer. */
+    void noteScope(Subscriber member) {
+        if (!member.readable(filter).isAll()) {
+            restrict();
+        }
+    }
+
+    final boolean hasReadyMember(Topic topic) {
+        return isRestricted() ? candidates(topic).hasReadyReader() : hasReadyMember();
+    }
+
     abstract boolean hasReadyMember();
 
-    final boolean hasBusyMember() {
+    final boolean hasBusyMember(Topic topic) {
         boolean[] found = {false};
-        forEach(member -> found[0] |= member.subscriber().busy());
+        forEach(
+                member ->
+                        found[0] |=
+                                member.subscriber().busy()
+                                        && member.subscriber().readable(filter).includes(topic));
         return found[0];
     }
 
     /** A member at that delivery loop, or of its party; one that is connected, or else any. */
-    abstract @Nullable Target pickAt(int deliveryLoop);
+    abstract @Nullable Target pickAt(int deliveryLoop, Topic topic);
 
     /** Hands over each member, and each stand-in. */
     public abstract void forEach(Consumer<Target> action);

@@ -1,6 +1,7 @@
 package io.carillon.topic;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.TopicFilter;
 
 /**
  * A receiver of messages: a session, seen from the trie. The trie tells subscribers apart by
@@ -44,5 +45,15 @@ public interface Subscriber {
     /** Never changes while subscribed. */
     default Partitions partitions() {
         return Partitions.ALL;
+    }
+
+    /** What it may read of a shared subscription. Changes go to {@link TopicTrie#scopesChanged}. */
+    default TopicScope readable(TopicFilter sharedFilter) {
+        return TopicScope.ALL;
+    }
+
+    /** What it could read until recently, and keeps if no member may read it. */
+    default TopicScope withholdable(TopicFilter sharedFilter) {
+        return TopicScope.NONE;
     }
 }

@@ -7,7 +7,9 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.Walk.Found;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,9 +231,21 @@ public final class TopicTrie {
             int connected,
             int total,
             int stalled) {
+        return route(remote, sharedFilter, connected, total, stalled, List.of());
+    }
+
+    /** The same, with their permissions. */
+    public boolean route(
+            RemoteSubscribers remote,
+            TopicFilter sharedFilter,
+            int connected,
+            int total,
+            int stalled,
+            List<Readership> readers) {
         String name = nameOf(sharedFilter);
         byte[] pattern = patternOf(sharedFilter);
-        RemoteShare share = new RemoteShare(remote.target(sharedFilter), connected, total, stalled);
+        RemoteShare share =
+                new RemoteShare(remote.target(sharedFilter), connected, total, stalled, readers);
         synchronized (writing) {
             return writer.add(share, sharedFilter, name, pattern);
         }
@@ -275,9 +289,9 @@ public final class TopicTrie {
      *
      * @return null if there is no other member
      */
-    public @Nullable Target pickFor(TopicFilter sharedFilter, @Nullable Subscriber exclude) {
+    public @Nullable Target pickFor(TopicFilter sharedFilter, Topic topic) {
         SharedGroup group = group(sharedFilter);
-        return group == null ? null : group.pick(exclude);
+        return group == null ? null : group.pickFor(topic);
     }
 
     /**
@@ -287,10 +301,9 @@ public final class TopicTrie {
      * @param party which members it was sent for; see {@link DeliveryLoops}
      * @return null if there is none (any more)
      */
-    public @Nullable Target pickHere(
-            TopicFilter sharedFilter, int party, @Nullable Subscriber exclude) {
+    public @Nullable Target pickHere(TopicFilter sharedFilter, int party, Topic topic) {
         return group(sharedFilter) instanceof ClusterSharedGroup group
-                ? group.pickHere(party, exclude)
+                ? group.pickHere(party, topic)
                 : null;
     }
 
@@ -300,9 +313,9 @@ public final class TopicTrie {
      *
      * @return null if there is none (any more)
      */
-    public @Nullable Target pickAt(TopicFilter sharedFilter, int deliveryLoop) {
+    public @Nullable Target pickAt(TopicFilter sharedFilter, int deliveryLoop, Topic topic) {
         SharedGroup group = group(sharedFilter);
-        return group == null ? null : group.pickAt(deliveryLoop);
+        return group == null ? null : group.pickAt(deliveryLoop, topic);
     }
 
     /** Like {@link #onlineChanged}, for {@link Subscriber#stalled} of any subscriber. */
@@ -324,10 +337,55 @@ public final class TopicTrie {
         return group != null && group.hasReadyMember();
     }
 
-    /** Whether a member is ready, or one on this node is only {@linkplain Subscriber#busy busy}. */
-    public boolean hasReadyOrBusyMember(TopicFilter sharedFilter) {
+    /** The same, of those that may read a topic. */
+    public boolean hasReadyMember(TopicFilter sharedFilter, Topic topic) {
         SharedGroup group = group(sharedFilter);
-        return group != null && (group.hasReadyMember() || group.hasBusyMember());
+        return group != null && group.hasReadyMember(topic);
+    }
+
+    /** Like {@link #onlineChanged}, for {@link Subscriber#readable}. */
+    public void scopesChanged(Subscriber subscriber, Collection<Subscription> subscriptions) {
+        for (Subscription subscription : subscriptions) {
+            if (subscription.filter().isShared()) {
+                synchronized (writing) {
+                    writer.scopeChanged(subscriber, group(subscription.filter()));
+                }
+            }
+        }
+    }
+
+    /** Whether a member on any node may read a topic, even if it is backlogged or offline. */
+    public boolean hasReader(TopicFilter sharedFilter, Topic topic) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && (!group.isRestricted() || group.candidates(topic).hasReader());
+    }
+
+    /** Whether a member may read a topic, or would withhold it. */
+    public boolean hasTaker(TopicFilter sharedFilter, Topic topic) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && (!group.isRestricted() || !group.candidates(topic).isEmpty());
+    }
+
+    /** Whether the members of a group may differ in their permissions. */
+    public boolean isRestricted(TopicFilter sharedFilter) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && group.isRestricted();
+    }
+
+    /** Sets when the feature level lets nodes announce the permissions of their members. */
+    public void announceScopesWhen(BooleanSupplier allowed) {
+        writer.announcesScopes = allowed;
+    }
+
+    /** Whether all nodes know which members of a shared group may read a topic. */
+    public boolean picksByTopic() {
+        return !hasPeers || writer.announcesScopes.getAsBoolean();
+    }
+
+    /** Whether a member is ready, or one on this node is only {@linkplain Subscriber#busy busy}. */
+    public boolean hasReadyOrBusyMember(TopicFilter sharedFilter, Topic topic) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && (group.hasReadyMember(topic) || group.hasBusyMember(topic));
     }
 
     /** Whether a shared subscription has any member, on any node. */

@@ -2,8 +2,10 @@ package io.carillon.topic;
 
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ final class Writer {
     final MatchVersions stamps = new MatchVersions();
     final AtomicLong version = new AtomicLong();
     final RouteSummary summary = new RouteSummary();
+    volatile BooleanSupplier announcesScopes = () -> false;
 
     /** Null on a node that is alone: nobody listens, and nobody stands in. */
     private final @Nullable DeliveryLoops deliveryLoops;
@@ -77,6 +80,7 @@ final class Writer {
         } else {
             SharedGroup group = groupAt(node, filter.group(), filter, pattern);
             replaced = group.join(target);
+            group.noteScope(target.subscriber());
             if (replaced == null) {
                 tellMembers(group, target.subscriber());
             }
@@ -156,6 +160,13 @@ final class Writer {
     void stalledChanged(Subscriber subscriber, @Nullable SharedGroup group) {
         if (group instanceof ClusterSharedGroup spread && spread.stalledChanged(subscriber)) {
             tellMembers(spread, subscriber);
+        }
+    }
+
+    void scopeChanged(Subscriber subscriber, @Nullable SharedGroup group) {
+        if (group != null) {
+            group.noteScope(subscriber);
+            tellMembers(group, subscriber);
         }
     }
 
@@ -266,7 +277,8 @@ final class Writer {
                     total,
                     connected == 0
                             ? total - spread.count(party, Availability.NOT_FULL)
-                            : connected - spread.count(party, Availability.READY));
+                            : connected - spread.count(party, Availability.READY),
+                    announcesScopes.getAsBoolean() ? spread.readers(party) : List.of());
         }
     }
 

@@ -34,6 +34,7 @@ final class DefaultsTest {
             """
             acl.dropDeniedWill false
             acl.mosquittoSemantics false
+            acl.withholdTimeout 259200000
             admin.allowPlaintext false
             admin.bind 127.0.0.1:9883
             admin.enabled true

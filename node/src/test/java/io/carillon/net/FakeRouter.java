@@ -62,7 +62,7 @@ final class FakeRouter implements MessageRouter {
     public void redispatch(
             Publication publication, TopicFilter filter, String leaving, Receipt receipt) {
         redispatched.add(publication);
-        Target member = topics.pickFor(filter, null);
+        Target member = topics.pickFor(filter, publication.message().topic());
         if (member != null && member.subscriber().acceptsHandover()) {
             handOut(publication, member);
         }

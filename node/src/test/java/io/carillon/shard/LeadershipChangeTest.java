@@ -140,7 +140,7 @@ class LeadershipChangeTest {
         }
 
         @Override
-        public SharedSelection choose(TopicFilter filter) {
+        public SharedSelection choose(TopicFilter filter, Topic topic) {
             return SharedSelection.again(List.of(new SelectedMember.InShard(filter.text(), 1)));
         }
 

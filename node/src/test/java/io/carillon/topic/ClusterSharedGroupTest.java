@@ -107,13 +107,13 @@ class ClusterSharedGroupTest {
         trie.route(node, FILTER, 2, 2);
         assertEquals(Map.of("node", 9), picks(9, anna));
         for (int i = 0; i < 9; i++) {
-            Target target = trie.pickFor(FILTER, node);
+            Target target = trie.match(Topic.of("jobs")).groups()[0].pick(node);
             assertNotNull(target);
             assertEquals("anna", target.subscriber().clientId());
         }
         trie.unsubscribe(anna, FILTER);
-        assertNull(trie.pickFor(FILTER, node));
-        Target elsewhere = trie.pickFor(FILTER, null);
+        assertNull(trie.match(Topic.of("jobs")).groups()[0].pick(node));
+        Target elsewhere = trie.pickFor(FILTER, Topic.of("jobs"));
         assertNotNull(elsewhere);
         assertEquals(FILTER, elsewhere.sharedFilter());
     }
@@ -134,11 +134,14 @@ class ClusterSharedGroupTest {
         disconnect(dora);
         assertNotNull(pickHere(DeliveryLoops.partyOf(0)), "offline rather than nobody");
         assertNull(
-                trie.pickHere(TopicFilter.of("$share/other/jobs"), DeliveryLoops.TRANSIENTS, null));
+                trie.pickHere(
+                        TopicFilter.of("$share/other/jobs"),
+                        DeliveryLoops.TRANSIENTS,
+                        Topic.of("jobs")));
     }
 
     private @Nullable String pickHere(int party) {
-        Target target = trie.pickHere(FILTER, party, null);
+        Target target = trie.pickHere(FILTER, party, Topic.of("jobs"));
         return target == null ? null : target.subscriber().clientId();
     }
 }

@@ -80,27 +80,27 @@ class SharedGroupTest {
     void anotherMemberIsPickedForWhatOneCouldNotTake() {
         join(3);
         for (int i = 0; i < 10; i++) {
-            Target other = trie.pickFor(FILTER, members.get(1));
+            Target other = group().pick(members.get(1));
             assertNotNull(other);
             assertNotSame(members.get(1), other.subscriber());
             assertEquals(FILTER, other.sharedFilter());
         }
         members.get(0).online(false);
         members.get(2).online(false);
-        assertNotNull(trie.pickFor(FILTER, members.get(1)), "offline rather than the excluded one");
+        assertNotNull(group().pick(members.get(1)), "offline rather than the excluded one");
         trie.unsubscribe(members.get(0), FILTER);
         trie.unsubscribe(members.get(2), FILTER);
-        assertNull(trie.pickFor(FILTER, members.get(1)));
+        assertNull(group().pick(members.get(1)));
         trie.unsubscribe(members.get(1), FILTER);
-        assertNull(trie.pickFor(FILTER, members.get(1)));
+        assertNull(trie.pickFor(FILTER, Topic.of("jobs/1")));
     }
 
     @Test
     void onlySharedFiltersHaveMembers() {
-        TestSubscriber anyone = new TestSubscriber(0, "c");
+
         assertThrows(
                 IllegalArgumentException.class,
-                () -> trie.pickFor(TopicFilter.of("jobs/+"), anyone));
+                () -> trie.pickFor(TopicFilter.of("jobs/+"), Topic.of("jobs/1")));
     }
 
     /** [MQTT-4.8.2-3] Each member has the QoS that it was granted. */

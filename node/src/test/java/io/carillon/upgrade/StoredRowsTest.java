@@ -34,7 +34,8 @@ final class StoredRowsTest {
                     "Unordered.scanSeq");
 
     /** No release writes these yet. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED = Set.of("Ban.exemptsAdmins");
+    private static final Set<String> UNRELEASED =
+            Set.of("Ban.exemptsAdmins", "SubscriptionRow.access");
 
     private static final int SHARDS = 16;
 

@@ -89,6 +89,20 @@ final class WithheldMessages implements Part {
         restored.expectPayloads("before the denial", "after the denial", "while offline");
         restored.disconnect();
         nodes.awaitEmptyQueues(ACCESS_LOST.clientId());
+        assertAGrantRevealsNothing(nodes);
+    }
+
+    private static void assertAGrantRevealsNothing(Nodes nodes) throws IOException {
+        nodes.awaitEmptyQueues(NEVER_ALLOWED.clientId());
+        Files.writeString(
+                nodes.folder().resolve("tenants.acl"), ACL + "topic read " + SECRET + "\n");
+        nodes.command("acl reload");
+        nodes.publish(SECRET, "after the grant");
+        for (Login login : BOTH) {
+            PacketClient client = nodes.connect(LISTENER, login);
+            client.expectPayloads("after the grant");
+            client.disconnect();
+        }
     }
 
     private static void assertOnlyOpenMessagesArrive(Nodes nodes) throws IOException {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** A few bytes that go with a wanted string, such as a count; most strings have none. Immutable. */
 public final class Attributes {
     /** Longer ones are refused. */
-    public static final int BYTES_MAX = 1_024;
+    public static final int BYTES_MAX = 32_768; // below feature level 4, peers accept 1,024
 
     public static final Attributes NONE = new Attributes(new byte[0]);
 

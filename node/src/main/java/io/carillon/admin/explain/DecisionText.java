@@ -35,8 +35,7 @@ public final class DecisionText {
                             + clientId
                             + "; the publisher was notified";
             case NOT_AUTHORIZED -> "dropped because " + clientId + " may not publish to this topic";
-            case NOT_ALLOWED ->
-                    "dropped because " + clientId + " is no longer authorized to receive it";
+            case NOT_ALLOWED -> "dropped because " + clientId + " is not authorized to receive it";
             case WITHHELD -> "kept in the queue until " + clientId + " is authorized to receive it";
             case OVERTAKEN ->
                     "the stream's retention removed messages before " + clientId + " read them";

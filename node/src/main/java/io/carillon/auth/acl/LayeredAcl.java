@@ -8,10 +8,12 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,5 +196,37 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
     @Override
     public long generation() {
         return base().generation() + stored.generation();
+    }
+
+    @Override
+    public TopicScope readable(Identity identity, String pattern) {
+        if (allowsAll(identity)) {
+            return TopicScope.of(pattern);
+        }
+        Subject subject = subject(identity);
+        List<Policy> sources = sources(identity, subject);
+        List<String> denied =
+                sources.stream()
+                        .skip(file == null ? 0 : 1)
+                        .flatMap(each -> each.unreadable(subject, pattern).stream())
+                        .toList();
+        return granted(identity, pattern).minus(denied);
+    }
+
+    /** What some source allows, before the stored deny rules of other sources apply. */
+    TopicScope granted(Identity identity, String pattern) {
+        if (allowsByDefault()) {
+            return TopicScope.of(pattern);
+        }
+        Subject subject = subject(identity);
+        List<Policy> sources = allowing(sources(identity, subject));
+        List<String> deniedByFile =
+                file == null ? List.of() : sources.getFirst().unreadable(subject, pattern);
+        return TopicScope.union(
+                Stream.concat(
+                        Stream.of(sources.getFirst().readable(subject, pattern)),
+                        sources.stream()
+                                .skip(1)
+                                .map(each -> each.readable(subject, pattern).minus(deniedByFile))));
     }
 }

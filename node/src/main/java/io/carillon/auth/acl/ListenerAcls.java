@@ -11,6 +11,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -194,5 +195,15 @@ public final class ListenerAcls implements Authorizer {
             sum += files.get(i).generation();
         }
         return sum;
+    }
+
+    @Override
+    public TopicScope readable(Identity identity, String pattern) {
+        return of(identity).readable(identity, pattern);
+    }
+
+    /** Like {@link #readable}, including the topics that a stored deny rule has taken away. */
+    public TopicScope granted(Identity identity, String pattern) {
+        return of(identity).granted(identity, pattern);
     }
 }

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.topic.TopicSets;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,6 +136,31 @@ record OrderedRule(
                 || (match == Match.INCLUDING_DOLLAR
                         ? TopicSets.matches("/" + own, "/" + topic)
                         : TopicSets.matches(own, topic));
+    }
+
+    /** The filter for the topics of a pattern that this rule is about, if there are any. */
+    Stream<String> within(Subject subject, String pattern) {
+        String own = filter == null ? pattern : filter.of(subject);
+        if (own == null
+                || (filter != null
+                        && action == Action.RECEIVE
+                        && match == Match.EXACT
+                        && Request.hasWildcard(own))) {
+            return Stream.empty();
+        }
+        if (action == Action.SUBSCRIBE && own.startsWith("$share/")) {
+            String[] parts = own.split("/", 3);
+            return belowCommonLevel(parts.length < 3 ? "#" : parts[2], pattern);
+        }
+        return match == Match.INCLUDING_DOLLAR
+                ? belowCommonLevel(own, pattern)
+                : Stream.ofNullable(TopicSets.intersection(own, pattern));
+    }
+
+    private static Stream<String> belowCommonLevel(String own, String pattern) {
+        return Stream.ofNullable(TopicSets.intersection("/" + own, "/" + pattern))
+                .filter(both -> both.length() > 1)
+                .map(both -> both.substring(1));
     }
 
     private static boolean covers(String own, String topic) {

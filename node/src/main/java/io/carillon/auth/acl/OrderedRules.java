@@ -6,6 +6,7 @@ import io.carillon.auth.acl.OrderedRule.Request;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,6 +131,7 @@ final class OrderedRules implements Policy {
                         subject.groups().stream()
                                 .map(group -> byGroup.getOrDefault(group, List.of())))
                 .flatMap(List::stream)
+                .sorted()
                 .map(rules::get)
                 .filter(rule -> rule.who().includes(subject));
     }
@@ -220,6 +222,46 @@ final class OrderedRules implements Policy {
         return rule != null
                 && rule.allows()
                 && (rule.filter() != null || isSubscribable(subject, topic));
+    }
+
+    @Override
+    public TopicScope readable(Subject subject, String pattern) {
+        List<TopicScope> allowed = new ArrayList<>();
+        List<String> denied = new ArrayList<>();
+        for (OrderedRule rule : receiveRules(subject).toList()) {
+            if (!rule.allows()) {
+                rule.within(subject, pattern).forEach(denied::add);
+                continue;
+            }
+            Stream<OrderedRule> granting =
+                    rule.filter() != null
+                            ? Stream.of(rule)
+                            : rulesFor(subject)
+                                    .filter(
+                                            each ->
+                                                    each.allows()
+                                                            && each.action() == Action.SUBSCRIBE);
+            granting.flatMap(each -> each.within(subject, pattern))
+                    .forEach(filter -> allowed.add(TopicScope.of(filter).minus(denied)));
+        }
+        return TopicScope.union(allowed.stream());
+    }
+
+    @Override
+    public List<String> unreadable(Subject subject, String pattern) {
+        // These two kinds of rule leave the decision to other sources, whatever follows them.
+        return receiveRules(subject)
+                .takeWhile(rule -> rule.allows() ? rule.filter() != null : !rule.isDefault())
+                .filter(rule -> !rule.allows())
+                .flatMap(rule -> rule.within(subject, pattern))
+                .toList();
+    }
+
+    /** No condition depends on the topic of a message. */
+    private Stream<OrderedRule> receiveRules(Subject subject) {
+        Request any = Request.of(subject, "");
+        return rulesFor(subject)
+                .filter(rule -> rule.action() == Action.RECEIVE && rule.condition().test(any));
     }
 
     /** Whether a subscription that matches the topic would still be granted. */

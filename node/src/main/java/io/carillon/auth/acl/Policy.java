@@ -3,6 +3,8 @@ package io.carillon.auth.acl;
 import io.carillon.auth.AccessDecision;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,14 @@ interface Policy {
     boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos);
 
     boolean mayReceive(Subject subject, String topic);
+
+    /**
+     * The topics of a pattern that {@link #mayReceive} allows. It may have more, but lacks none.
+     */
+    TopicScope readable(Subject subject, String pattern);
+
+    /** Filters in which no other source can allow more than {@link #readable} does. */
+    List<String> unreadable(Subject subject, String pattern);
 
     AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain);
 

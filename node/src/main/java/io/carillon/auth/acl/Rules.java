@@ -4,6 +4,7 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicScope;
 import io.carillon.topic.TopicSets;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,23 @@ final class Rules implements Policy {
     boolean maySubscribe(Subject subject, String filter, QoS qos) {
         return subscribeDenial(subject, filter) == null
                 && subscribeGrant(subject, filter, qos) != null;
+    }
+
+    @Override
+    public TopicScope readable(Subject subject, String pattern) {
+        return TopicScope.union(within(subscribeAllowed, subject, pattern).map(TopicScope::of))
+                .minus(unreadable(subject, pattern));
+    }
+
+    @Override
+    public List<String> unreadable(Subject subject, String pattern) {
+        return within(subscribeDenied, subject, pattern).toList();
+    }
+
+    private static Stream<String> within(RuleIndex rules, Subject subject, String pattern) {
+        return rules.all(subject).stream()
+                .flatMap(rule -> Stream.ofNullable(rule.filter().of(subject)))
+                .flatMap(filter -> Stream.ofNullable(TopicSets.intersection(filter, pattern)));
     }
 
     private @Nullable Rule publishDenial(Subject subject, String topic) {

@@ -201,6 +201,21 @@ public final class StoredAccess implements AccountCheck {
                         });
     }
 
+    /** Like {@link #attach}, but null if that would need a read. */
+    public @Nullable Identity attachIfCached(Identity identity) {
+        String name = identity.userName();
+        if (name == null || !isStorable(name)) {
+            return isCurrent() ? identity : null;
+        }
+        UserAccount account = accounts.intern(name);
+        Identity attached = identity.withAccount(account);
+        if (!isCurrent(attached)) {
+            return null;
+        }
+        account.attached = true;
+        return attached;
+    }
+
     @Override
     public @Nullable String whyDenied(Identity identity) {
         return policy.whyDenied(identity);

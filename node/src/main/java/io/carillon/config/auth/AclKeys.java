@@ -3,6 +3,7 @@ package io.carillon.config.auth;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
 import java.nio.file.Path;
 
 /** The keys {@code acl.*}: what clients may do. */
@@ -30,6 +31,13 @@ public final class AclKeys {
                     Types.BOOLEAN,
                     "false",
                     "Accept a client whose will is not permitted and drop the will, instead of rejecting the client");
+
+    public static final Key<Long> WITHHOLD_TIMEOUT =
+            KEYS.clusterWide(
+                    "acl.withholdTimeout",
+                    Units.millis("1s", "3650d"),
+                    "3d",
+                    "How long a persistent session keeps the messages of a topic after its client lost the permission");
 
     private AclKeys() {}
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics of birth certificates. Source: Sparkplug 3.0, Sparkplug Aware MQTT Server. */
 public final class SparkplugTopics {
-    private static final String CERTIFICATES = "$sparkplug/certificates/";
+    public static final String CERTIFICATES = "$sparkplug/certificates/";
     private static final String NAMESPACE = "spBv1.0/";
     private static final Pattern BIRTH =
             Pattern.compile("spBv1\\.0/[^/]++/(NBIRTH|DBIRTH/[^/]++)/[^/]++");

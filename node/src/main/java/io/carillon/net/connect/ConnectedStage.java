@@ -292,7 +292,7 @@ public final class ConnectedStage implements Stage {
             boolean losesWill =
                     usersWill != null && !usersWill.isAllowed(broker.access(), identity);
             willWithdrawn |= losesWill;
-            // Only explain and dry runs need these topics, which is not worth a reconnect.
+            // The connection enforces these topics, so telling the shard is not worth a reconnect.
             boolean readsOtherTopics =
                     broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
                             && !Objects.equals(

@@ -25,6 +25,8 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.topic.Target;
+import io.carillon.topic.TopicScope;
+import io.carillon.topic.TopicTrie;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable RetainedFeed retained;
     private @Nullable JobFeed jobs;
     private @Nullable StreamReaders readers;
+    private volatile @Nullable MemberScopes scopes;
     private boolean jobWentLast;
     private volatile boolean online = true;
     private volatile boolean stalled;
@@ -91,6 +94,30 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         identity = renewed;
         filtered = true;
         permission().renew(renewed);
+        if (scopes != null) {
+            scopes.refresh();
+        }
+    }
+
+    /** Enters a subscription in the trie. */
+    void route(Subscription subscription) {
+        boolean changed = false;
+        if (subscription.filter().isShared()) {
+            if (scopes == null) {
+                scopes = new MemberScopes(broker, connection.deliveryLoop().timeouts(), this);
+            }
+            changed = scopes.evaluate(subscription.filter());
+        }
+        broker.topics().subscribe(this, subscription);
+        if (changed) {
+            broker.topics().scopesChanged(this, List.of(subscription));
+        }
+    }
+
+    @Override
+    public TopicScope readable(TopicFilter sharedFilter) {
+        MemberScopes known = scopes;
+        return known == null ? TopicScope.ALL : known.of(sharedFilter);
     }
 
     Identity identity() {
@@ -131,7 +158,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return readers;
     }
 
-    void cancelReplay(String filter) {
+    void unsubscribed(String filter) {
+        if (scopes != null) {
+            scopes.remove(filter);
+        }
         if (readers != null) {
             readers.unsubscribe(filter);
         }
@@ -294,6 +324,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private DropListener.@Nullable Cause send(
             Message message, QoS qos, boolean retain, int[] identifiers, @Nullable Share share) {
         if (qos.acknowledged()) {
+            if (!mayGet(message.topic())) {
+                dropped(
+                        new Delivery(message, qos, retain, identifiers, share),
+                        DropListener.Cause.NOT_ALLOWED);
+                return DropListener.Cause.NOT_ALLOWED;
+            }
             if (!session.limits().overflow().dropConfigured() && capacity().isFullFor(message)) {
                 overflow(message, qos, share);
                 return null;
@@ -482,19 +518,39 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             return; // it stays in its work queue
         }
         Share share = delivery.share();
-        if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
-            skipForAWhile();
-            // Only QoS 1 and 2 can wait in the holding queue.
-            if (share.publishedQos().acknowledged()
-                    ? broker.topics().hasReadyOrBusyMember(share.filter())
-                    : broker.topics().hasReadyMember(share.filter())) {
-                yielding = true;
-                connection.count(NetCount.SHARED_REASSIGNED);
-                reassign(delivery.message(), share);
-                return;
+        if (share != null
+                && cause == DropListener.Cause.NOT_ALLOWED
+                && yields(share, delivery.message().topic())) {
+            connection.count(NetCount.SHARED_REASSIGNED);
+            reassign(delivery.message(), share);
+        } else {
+            dropped(delivery.message(), delivery.qos(), cause);
+        }
+    }
+
+    /** Makes the group avoid this member for a denied topic; true if another one can take it. */
+    private boolean yields(Share share, Topic topic) {
+        TopicTrie trie = broker.topics();
+        if (scopes != null) {
+            scopes.refresh();
+        }
+        // Only QoS 1 and 2 can wait in the holding queue.
+        boolean waits = share.publishedQos().acknowledged();
+        if (trie.picksByTopic()
+                && !(subscribed(share.filter().text())
+                        && readable(share.filter()).includes(topic))) {
+            boolean taken = trie.hasTaker(share.filter(), topic);
+            if (waits || !taken) {
+                return taken;
             }
         }
-        dropped(delivery.message(), delivery.qos(), cause);
+        skipForAWhile();
+        boolean taken =
+                waits
+                        ? trie.hasReadyOrBusyMember(share.filter(), topic)
+                        : trie.hasReadyMember(share.filter(), topic);
+        yielding |= taken;
+        return taken;
     }
 
     private void skipForAWhile() {
@@ -542,6 +598,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** The connection is closed: others get what came through shared subscriptions. */
     void ended() {
         online = false;
+        if (scopes != null) {
+            scopes.stop();
+        }
         if (readers != null) {
             readers.close();
         }

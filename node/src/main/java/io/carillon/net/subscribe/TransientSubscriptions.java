@@ -113,7 +113,7 @@ final class TransientSubscriptions {
             return ReasonCode.granted(QoS.AT_LEAST_ONCE); // it joins after SUBACK
         }
         // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
-        broker.topics().subscribe(subscriber, subscription);
+        subscriber.route(subscription);
         if (StreamFilter.of(subscription.filter()) != null) {
             subscriber
                     .readers()
@@ -161,7 +161,7 @@ final class TransientSubscriptions {
                 joinWorkQueue(each, queue);
             } else if (workers != null && each.filter().isShared()) {
                 leaveWorkQueue(each.filter().text());
-                broker.topics().subscribe(subscriber, each);
+                subscriber.route(each);
             }
         }
     }
@@ -217,7 +217,7 @@ final class TransientSubscriptions {
             Subscription removed = session.unsubscribe(filter);
             if (removed != null) {
                 broker.topics().unsubscribe(subscriber, removed.filter());
-                subscriber.cancelReplay(filter);
+                subscriber.unsubscribed(filter);
                 leaveWorkQueue(filter);
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.record.DisconnectReason;
@@ -69,7 +70,7 @@ final class WorkerLink implements ClientChannel {
     private WorkQueueConfig config;
     private long attachment;
     private long unconfirmedBytes;
-    private boolean watchingPermissions;
+    private @Nullable PermissionWatch watch;
     private boolean watchingOrphans;
     private boolean skipLogged;
     private boolean draining;
@@ -101,8 +102,10 @@ final class WorkerLink implements ClientChannel {
             message = null;
             unsent.remove(this);
             long permissions = subscriber.permissionGeneration();
+            // After a grant, a job must not overtake the skipped ones of its topic.
+            boolean behind = watch != null && watch.topics.holdsBack(content.topic(), permissions);
             DropListener.Cause obstacle =
-                    mayWork()
+                    mayWork() && !behind
                             ? subscriber.writeJob(content, identifiers, this)
                             : DropListener.Cause.NOT_ALLOWED;
             unconfirmedBytes += content.bytes();
@@ -118,7 +121,7 @@ final class WorkerLink implements ClientChannel {
                 expel();
             } else {
                 report(Kind.SKIPPED, packetId);
-                skipped(obstacle, permissions);
+                skipped(obstacle, content.topic(), permissions);
             }
         }
 
@@ -239,7 +242,7 @@ final class WorkerLink implements ClientChannel {
                         : config.exclusion());
     }
 
-    private void skipped(DropListener.Cause cause, long permissions) {
+    private void skipped(DropListener.Cause cause, Topic topic, long permissions) {
         if (cause != DropListener.Cause.EXPIRED && !skipLogged) {
             skipLogged = true;
             LOG.warn(
@@ -252,22 +255,21 @@ final class WorkerLink implements ClientChannel {
                         default -> "the client disconnects on its topic";
                     });
         }
-        if (cause == DropListener.Cause.NOT_ALLOWED && !watchingPermissions) {
-            watchPermissions(permissions);
+        if (cause == DropListener.Cause.NOT_ALLOWED && !left) {
+            if (watch == null) {
+                watch =
+                        new PermissionWatch(
+                                connection.deliveryLoop().timeouts(),
+                                subscriber.permission(),
+                                this::permissionGranted);
+            }
+            watch.topics.add(topic, permissions);
         }
     }
 
-    private void watchPermissions(long denied) {
-        watchingPermissions = !left && subscriber.permissionGeneration() == denied;
-        if (watchingPermissions) {
-            var _ =
-                    connection
-                            .deliveryLoop()
-                            .loop()
-                            .schedule(() -> watchPermissions(denied), 1, TimeUnit.SECONDS);
-        } else {
-            report(Kind.PERMISSIONS_CHANGED, 0);
-        }
+    private void permissionGranted() {
+        watch = null;
+        report(Kind.PERMISSIONS_CHANGED, 0);
     }
 
     private void watchOrphans() {
@@ -346,6 +348,9 @@ final class WorkerLink implements ClientChannel {
     private void leave() {
         flush();
         left = true;
+        if (watch != null) {
+            watch.stop();
+        }
         if (attachment != 0) {
             broker.sessions().execute(workerId, attachment, new SessionCommand.Detach(false, -1));
         }

@@ -3,6 +3,7 @@ package io.carillon.peers.publish;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.DeliveryLoop;
@@ -54,9 +55,13 @@ public final class LocalSharedMembers {
             return;
         }
         TopicFilter filter = TopicFilter.of(purpose.sharedFilter());
-        Target member = trie.pickHere(filter, DeliveryLoops.TRANSIENTS, null);
+        Topic topic = publication.message().topic();
+        Target member = trie.pickHere(filter, DeliveryLoops.TRANSIENTS, topic);
         if (publication.source() == Publication.Source.HANDOVER
-                && (member == null || !member.subscriber().acceptsHandover())) {
+                && (member == null
+                        || !member.subscriber().acceptsHandover()
+                        || (trie.picksByTopic()
+                                && !member.subscriber().readable(filter).includes(topic)))) {
             PublishSequence sequence = publication.sequence();
             boolean delivered =
                     sequence != null && sharedDeduplication.has(sequence, filter.text());

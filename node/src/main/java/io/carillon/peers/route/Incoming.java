@@ -150,7 +150,8 @@ final class Incoming implements WantsListener {
                                         filter,
                                         count.connected(),
                                         count.total(),
-                                        count.stalled())
+                                        count.stalled(),
+                                        ReaderAttributes.decode(attributes))
                                 : trie.route(remote, filter);
                 yield isNew ? 1 : 0;
             }

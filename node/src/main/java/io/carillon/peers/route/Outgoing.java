@@ -6,6 +6,8 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
 import io.carillon.topic.Partitions;
+import io.carillon.topic.Readership;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +48,24 @@ final class Outgoing implements FilterListener {
     @Override
     public void members(
             int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
+        members(party, sharedFilter, connected, total, stalled, List.of());
+    }
+
+    @Override
+    public void members(
+            int party,
+            TopicFilter sharedFilter,
+            int connected,
+            int total,
+            int stalled,
+            List<Readership> readers) {
         String text = sharedFilter.text();
         if (total == 0) {
             mailbox.add(() -> withdraw(party, text));
         } else {
             Attributes count = new MemberCount(connected, total, stalled).toAttributes();
-            mailbox.add(() -> announce(party, text, count));
+            Attributes all = readers.isEmpty() ? count : ReaderAttributes.append(count, readers);
+            mailbox.add(() -> announce(party, text, all));
         }
     }
 

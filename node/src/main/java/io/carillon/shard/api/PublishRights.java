@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Tells whether the author of a stored message or will may still publish it. Never blocks. */
 @AnyThread
@@ -36,5 +37,10 @@ public interface PublishRights {
     /** True if retained messages need no check at the moment. */
     default boolean allowsAll() {
         return false;
+    }
+
+    /** Null if only connections check what their clients read. */
+    default @Nullable ReadRights readers() {
+        return null;
     }
 }

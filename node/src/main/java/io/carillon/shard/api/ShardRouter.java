@@ -56,7 +56,7 @@ public interface ShardRouter {
     void retry(Publication publication, SharedSelection selection, Receipt receipt);
 
     /** Chooses another member of a shared subscription, by what is known now. Any thread. */
-    SharedSelection choose(TopicFilter sharedFilter);
+    SharedSelection choose(TopicFilter sharedFilter, Topic topic);
 
     /**
      * Offers a message of a holding queue to the one chosen member. Any thread.

@@ -80,6 +80,9 @@ final class EvictedQueue {
     }
 
     private void offer(BroadcastRow broadcast, Target target, QoS qos) {
+        if (!subscriber.access().admits(broadcast.message(), qos)) {
+            return;
+        }
         Queued queued =
                 subscriber.offer(
                         shard,

@@ -227,6 +227,23 @@ public final class EvictedSessions {
         }
     }
 
+    /** Like {@link #shrinkQueue}, for a task that seldom removes anything. */
+    public void inspectQueue(String clientId, Consumer<DurableSubscriber> task) {
+        EvictedRow row = store.get(clientId);
+        if (row != null) {
+            EvictedQueue queue = new EvictedQueue(shard, store, row);
+            try {
+                task.accept(queue.subscriber);
+                if (queue.session.outbox().doneEver() > 0) {
+                    queue.saveRow(row.nextBroadcast());
+                }
+            } finally {
+                queue.close();
+                shard.journal().flush();
+            }
+        }
+    }
+
     /**
      * Loads sessions that were evicted before their class was protected: a broadcast to them could
      * not be rejected.

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,9 @@ final class HoldingQueue {
     /** Members with clean sessions need time to return after a restart or a deployment. */
     private static final long MEMBERLESS_MILLIS_MAX = 600_000;
 
+    /** Stored selections are keyed by the position modulo 65,535. */
+    private static final int LOOKAHEAD_MAX = 60_000;
+
     private final ShardContext shard;
     private final long session;
     private final Outbox outbox;
@@ -58,6 +62,15 @@ final class HoldingQueue {
     private boolean memberless;
     private boolean waitLogged;
     private long reported;
+
+    // Where members differ in their permissions, a pass continues behind messages that must wait.
+    private long fromSeq;
+    private long headSeq;
+    private long pageEndSeq;
+    private boolean restricted;
+
+    /** The queue's end when a message first had no member; later ones have not waited as long. */
+    private long memberlessEndSeq;
 
     private static final class Offer {
         final Queued queued;
@@ -100,7 +113,17 @@ final class HoldingQueue {
     private void choose() {
         shard.journal().flush();
         List<Queued> page =
-                shard.queues().readSome(session, 0, Long.MAX_VALUE, pageSize, PAGE_BYTES);
+                shard.queues()
+                        .readSome(
+                                session,
+                                fromSeq,
+                                fromSeq == 0 ? Long.MAX_VALUE : headSeq + LOOKAHEAD_MAX,
+                                pageSize,
+                                PAGE_BYTES);
+        if (page.isEmpty() && fromSeq > 0) {
+            endPass(null);
+            return;
+        }
         if (page.isEmpty()) {
             shard.removeSession(session);
             report(0);
@@ -109,8 +132,12 @@ final class HoldingQueue {
         }
         report(outbox.size().messages());
         offers.clear();
-        removed = 0;
-        memberless = false;
+        if (fromSeq == 0) {
+            headSeq = page.getFirst().seq();
+            removed = 0;
+            memberless = false;
+            restricted = false;
+        }
         long source = PublishSequence.source(session, shard.journal().firstAttachment() + ++round);
         for (Queued queued : page) {
             // Receivers distinguish only the last 64 numbers.
@@ -118,6 +145,7 @@ final class HoldingQueue {
                 break;
             }
             choose(queued, source);
+            pageEndSeq = queued.seq() + 1;
         }
         shard.journal()
                 .whenDurable(
@@ -133,15 +161,21 @@ final class HoldingQueue {
         } else if (message.expired(shard.clock().earliestMillis())) {
             remove(queued, QueueExit.EXPIRED);
         } else if (shard.publisher().get().isInSync()) {
-            StoredSelection.Choice choice =
-                    selections.ofEntry(session, queued, TopicFilter.of(group), source);
+            TopicFilter filter = TopicFilter.of(group);
+            restricted |= shard.trie().isRestricted(filter);
+            StoredSelection.Choice choice = selections.ofEntry(session, queued, filter, source);
             if (!choice.selection().isEmpty()) {
                 offers.add(new Offer(queued, choice));
                 return;
             }
-            memberless = true;
-            if (memberlessMillis >= MEMBERLESS_MILLIS_MAX) {
-                remove(queued, QueueExit.NO_GROUP_MEMBER);
+            if (memberlessMillis == 0) {
+                memberlessEndSeq = outbox.endSeq();
+            }
+            if (queued.seq() < memberlessEndSeq) {
+                memberless = true;
+                if (memberlessMillis >= MEMBERLESS_MILLIS_MAX) {
+                    remove(queued, QueueExit.NO_GROUP_MEMBER);
+                }
             }
         }
     }
@@ -182,6 +216,8 @@ final class HoldingQueue {
 
     private void settle() {
         String group = offers.isEmpty() ? null : offers.getFirst().queued.sharedFilter();
+        boolean decided = offers.stream().allMatch(offer -> offer.outcome != NOT_LEADER);
+        boolean declined = offers.stream().anyMatch(offer -> !offer.outcome.isSuccess());
         while (!offers.isEmpty()) {
             Offer offer = offers.removeFirst();
             if (offer.outcome.isSuccess()) {
@@ -192,6 +228,19 @@ final class HoldingQueue {
                 selections.forget(session, offer.queued);
             }
         }
+        if (restricted
+                && decided
+                && pageEndSeq < Math.min(outbox.endSeq(), headSeq + LOOKAHEAD_MAX)) {
+            fromSeq = pageEndSeq;
+            pageSize = Long.SIZE;
+            shard.schedule(declined || removed == 0 ? PAUSE_MILLIS_MIN : 0, this::offerPage);
+        } else {
+            endPass(group);
+        }
+    }
+
+    private void endPass(@Nullable String group) {
+        fromSeq = 0;
         pageSize = Math.clamp(4L * removed, PAGE_MIN, PAGE_MAX);
         pauseMillis =
                 removed > 0 ? 0 : Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);

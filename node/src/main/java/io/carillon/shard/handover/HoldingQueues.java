@@ -4,6 +4,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Principal;
 import io.carillon.record.Queued;
@@ -20,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -61,11 +63,22 @@ public final class HoldingQueues {
 
     /** Like {@link #move}, from a member that stays, so only if another one can take it. */
     public boolean reassign(Queued queued, Runnable removal) {
+        return moveIf(shard.trie()::hasReadyOrBusyMember, queued, removal);
+    }
+
+    /** The same from a member that may not read it, to one that may, however busy that is. */
+    public boolean moveToReader(Queued queued, Runnable removal) {
+        return shard.trie().picksByTopic() && moveIf(shard.trie()::hasReader, queued, removal);
+    }
+
+    private boolean moveIf(
+            BiPredicate<TopicFilter, Topic> wanted, Queued queued, Runnable removal) {
+        Message message = queued.message();
         String group = queued.sharedFilter();
         boolean moved =
                 group != null
-                        && !queued.released()
-                        && shard.trie().hasReadyOrBusyMember(TopicFilter.of(group))
+                        && message != null
+                        && wanted.test(TopicFilter.of(group), message.topic())
                         && move(queued, removal);
         if (moved) {
             shard.metrics().sharedReassigned.increment();

@@ -437,6 +437,7 @@ public final class Attachments {
         if (session != null) {
             session.reattach(request.receiveMaximum()); // its window is sent again
             limitWindow(client, session);
+            client.requireSubscriber().access().loginChanged();
         }
         goOnline(client);
     }

@@ -304,6 +304,7 @@ public final class Sessions implements EvictedSessions.Host {
         applyLimits(client, session);
         session.save(row, before == null, effects(client));
         session.replace(StoredWills.connected(row));
+        client.requireSubscriber().access().loginChanged();
         evicted.evictor().exclude(client);
         shard.sessionQuota().count(client);
         expiry.cancel(client.id);
@@ -326,6 +327,7 @@ public final class Sessions implements EvictedSessions.Host {
             SessionRow row = StoredWills.read(shard, session.row()).ownedBy(principal);
             session.save(row, false, effects(client));
             leaveWillToStore(client);
+            client.requireSubscriber().access().loginChanged();
             shard.sessionQuota().count(client);
         }
     }
@@ -348,6 +350,7 @@ public final class Sessions implements EvictedSessions.Host {
             applyLimits(client, session);
             session.save(row, false, effects(client));
             session.replace(StoredWills.connected(row));
+            client.requireSubscriber().access().loginChanged();
             shard.sessionQuota().count(client);
         }
     }

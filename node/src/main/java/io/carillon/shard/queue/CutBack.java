@@ -93,6 +93,12 @@ final class CutBack implements NamedTask {
         }
         loan.observe(outbox);
         QueueGap gap = shard.loans().gap(loan.session);
+        long unreadable = dropUnreadable(cut, queue);
+        if (unreadable > 0) {
+            shard.loans().saveGap(loan.session, gap.plus(unreadable, shard.now()));
+            cuts.addFirst(cut);
+            return;
+        }
         ClientEffects effects = new ClientEffects(shard, queue.client());
         int dropped = 0;
         for (Queued entry : oldest(loan.session, outbox)) {
@@ -118,6 +124,24 @@ final class CutBack implements NamedTask {
                 cuts.addFirst(cut);
             }
         }
+    }
+
+    /** Drops up to a page of the messages that the client may no longer read; returns how many. */
+    private static long dropUnreadable(Cut cut, DurableSubscriber queue) {
+        Outbox outbox = queue.session().outbox();
+        long before = outbox.messages();
+        queue.access().refresh();
+        if (queue.access().isRestricted()) {
+            queue.access()
+                    .unreadable()
+                    .dropWhile(
+                            () -> {
+                                cut.loan().afterCut(outbox);
+                                return cut.loan().bytes() > cut.targetBytes()
+                                        && before - outbox.messages() < PAGE_ENTRIES;
+                            });
+        }
+        return before - outbox.messages();
     }
 
     /** Withheld messages are older than the unsent ones. */

@@ -25,6 +25,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.PublisherBrake;
+import io.carillon.shard.state.ReadAccess;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.topic.Target;
@@ -71,7 +72,9 @@ final class Placement {
 
     /** Whether the receiver is a protected queue that has no room for the message. */
     boolean rejects(Publication publication, Target target, DurableSubscriber queue) {
-        if (!queue.isProtected() || !publication.qos().min(target.qos()).acknowledged()) {
+        if (!queue.isProtected()
+                || !publication.qos().min(target.qos()).acknowledged()
+                || isDenied(publication, queue)) {
             return false;
         }
         if (mayUseReserve(publication, queue)) {
@@ -91,6 +94,10 @@ final class Placement {
             drop(queue.client(), publication, publication.qos(), DropRecord.Reason.NOT_STORED);
         }
         return rejects;
+    }
+
+    private static boolean isDenied(Publication publication, DurableSubscriber queue) {
+        return queue.access().verdict(publication.message().topic()) == ReadAccess.Verdict.DENIED;
     }
 
     private boolean isFenced(Publication publication, DurableSubscriber queue) {
@@ -238,7 +245,8 @@ final class Placement {
             } else if (place(publication, target, queue, placed)
                     && target.qos().acknowledged()
                     && publication.source() != Publication.Source.BROKER
-                    && shard.loans().isCrowded(queue)) {
+                    && shard.loans().isCrowded(queue)
+                    && !isDenied(publication, queue)) {
                 slowDown(queue);
             }
         }
@@ -386,6 +394,9 @@ final class Placement {
                 drop(client, publication, qos, DropRecord.Reason.OFFLINE);
                 return true;
             }
+        }
+        if (!subscriber.access().admits(publication.message(), qos)) {
+            return true;
         }
         TopicFilter shared = target.sharedFilter();
         String group = shared == null ? null : shared.text();

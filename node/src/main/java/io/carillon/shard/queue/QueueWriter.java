@@ -85,7 +85,9 @@ public final class QueueWriter {
         DurableSubscriber subscriber = (DurableSubscriber) member.subscriber();
         if (subscriber.isDenied()
                 && shard.trie()
-                        .hasReadyOrBusyMember(Objects.requireNonNull(member.sharedFilter()))) {
+                        .hasReadyOrBusyMember(
+                                Objects.requireNonNull(member.sharedFilter()),
+                                publication.message().topic())) {
             return false; // it would only return the message
         }
         // A QoS 0 subscription drops what it cannot send at once.

@@ -225,6 +225,11 @@ public final class RetainedFeed implements Client.Feed {
     }
 
     @Override
+    public ReplayProgress progress() {
+        return progress;
+    }
+
+    @Override
     public boolean isEvictable() {
         return !busy
                 && progress.isSaved()

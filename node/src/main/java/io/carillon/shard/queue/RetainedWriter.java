@@ -15,6 +15,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ReadAccess;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
@@ -44,10 +45,12 @@ record RetainedWriter(
         SinkQueue sink = client.sink();
         Author author = row.author();
         Topic topic = row.message().topic();
-        return sink == null
-                || (sink.session.takes(topic, author == null ? null : author.clientId())
-                        && session.subscriptions().keySet().stream()
-                                .noneMatch(filter -> hasDelivered(filter, topic)));
+        if (sink == null) {
+            return client.requireSubscriber().access().verdict(topic) != ReadAccess.Verdict.DENIED;
+        }
+        return sink.session.takes(topic, author == null ? null : author.clientId())
+                && session.subscriptions().keySet().stream()
+                        .noneMatch(filter -> hasDelivered(filter, topic));
     }
 
     private boolean hasDelivered(String filter, Topic topic) {

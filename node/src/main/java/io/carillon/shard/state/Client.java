@@ -62,6 +62,8 @@ public final class Client implements Watcher.Party {
 
         /** True if a new feed could resume from what is stored. */
         boolean isEvictable();
+
+        ReplayProgress progress();
     }
 
     public Client(String id) {

@@ -111,6 +111,11 @@ public final class ClientEffects implements Effects {
         return channel == null || channel.congested();
     }
 
+    @Override
+    public boolean isForfeited(Queued queued) {
+        return client.subscriber != null && client.subscriber.access().isForfeited(queued);
+    }
+
     /** Hands the packets gathered so far to the connection. */
     public void flush() {
         ClientChannel channel = client.listening();

@@ -14,6 +14,7 @@ import io.carillon.shard.api.SinkSession;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
+import io.carillon.topic.TopicScope;
 import org.jspecify.annotations.Nullable;
 
 /** A durable session, as the topic trie and the delivery loops see it. */
@@ -24,6 +25,7 @@ public final class DurableSubscriber implements Subscriber {
     private final QueueKind kind;
     private final @Nullable SinkQueue sink;
     private final Partitions partitions;
+    private final ReadAccess access;
     private volatile boolean online;
     private volatile boolean stalled;
     private volatile boolean full;
@@ -49,6 +51,11 @@ public final class DurableSubscriber implements Subscriber {
                 sink == null
                         ? Partitions.ALL
                         : Partitions.one(sink.session.index(), sink.session.parallel());
+        this.access = new ReadAccess(shard, this);
+    }
+
+    public ReadAccess access() {
+        return access;
     }
 
     public QueueKind kind() {
@@ -78,7 +85,9 @@ public final class DurableSubscriber implements Subscriber {
         Outbox outbox = session.outbox();
         ExpiredMessages.makeRoom(shard, this, message.bytes());
         if (shard.loans().reserve(this, message.bytes(), shard.clock())
-                || (isProtected() && qos.acknowledged())) {
+                || (isProtected()
+                        ? qos.acknowledged()
+                        : access.isRestricted() && access.unreadable().makeRoom(message.bytes()))) {
             return outbox.append(message, qos, retain, target.identifiers(), group);
         }
         return isProtected()
@@ -163,6 +172,18 @@ public final class DurableSubscriber implements Subscriber {
     @Override
     public boolean busy() {
         return online && stalled && !denied;
+    }
+
+    @Override
+    public TopicScope readable(TopicFilter sharedFilter) {
+        ReadHistory history = access.history(sharedFilter);
+        return history == null ? TopicScope.ALL : history.current();
+    }
+
+    @Override
+    public TopicScope withholdable(TopicFilter sharedFilter) {
+        ReadHistory history = access.history(sharedFilter);
+        return history == null ? TopicScope.NONE : history.former();
     }
 
     public boolean isDenied() {

@@ -128,12 +128,18 @@ public final class ReplayProgress {
         return Objects.requireNonNull(session.replays().get(filter));
     }
 
+    /** Stores a subscription for another reason than its cursors. Causes no commit of its own. */
+    public void rewrite(String filter) {
+        write(filter, unsaved.contains(filter) ? null : session.replays().get(filter));
+    }
+
     private void write(String filter) {
+        write(filter, session.replays().get(filter));
+    }
+
+    private void write(String filter, @Nullable ReplayCursor cursor) {
         long number = session.row().session();
         Subscription subscription = Objects.requireNonNull(session.subscriptions().get(filter));
-        shard.journal()
-                .piggyback(
-                        new Key(number, filter),
-                        session.saved(subscription, session.replays().get(filter)));
+        shard.journal().piggyback(new Key(number, filter), session.saved(subscription, cursor));
     }
 }

@@ -63,6 +63,7 @@ public record ShardContext(
         SessionQuota sessionQuota,
         DiskSpace diskSpace,
         PublishRights rights,
+        ReviewRequests reviews,
         Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,

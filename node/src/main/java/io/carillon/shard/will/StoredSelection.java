@@ -13,6 +13,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +58,9 @@ public record StoredSelection(ShardContext shard) {
      * @param source differs for each attempt
      */
     public Choice ofEntry(long session, Queued queued, TopicFilter group, long source) {
+        Topic topic = Objects.requireNonNull(queued.message()).topic();
         if (!queued.qos().acknowledged()) {
-            return new Choice(shard.publisher().get().choose(group), null);
+            return new Choice(shard.publisher().get().choose(group, topic), null);
         }
         long number = queued.seq() + 1;
         InboundRow before = stored(session, number);
@@ -66,7 +68,11 @@ public record StoredSelection(ShardContext shard) {
         return new Choice(
                 before != null
                         ? SharedSelection.again(before.picks())
-                        : store(session, number, mark, shard.publisher().get().choose(group)),
+                        : store(
+                                session,
+                                number,
+                                mark,
+                                shard.publisher().get().choose(group, topic)),
                 new PublishSequence(
                         (mark & ATTEMPT) == 0 ? ~session : ~mark, number, before != null));
     }

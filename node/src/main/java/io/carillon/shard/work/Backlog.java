@@ -28,6 +28,9 @@ sealed interface Backlog permits SharedBacklog, StickyBacklog {
     /** The job is no longer in flight. */
     void released(Job job);
 
+    /** Whether no available worker will take this waiting job. */
+    boolean isStuck(Job job);
+
     /** The available workers, or their permissions, have changed. */
     void rebalance(List<Worker> available);
 }

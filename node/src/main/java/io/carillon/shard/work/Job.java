@@ -64,6 +64,10 @@ final class Job {
         return !skippedBy.contains(worker.skipMark());
     }
 
+    boolean wasSkipped() {
+        return !skippedBy.isEmpty();
+    }
+
     void skip(Worker worker) {
         skippedBy =
                 Stream.concat(

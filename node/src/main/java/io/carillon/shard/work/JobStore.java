@@ -80,6 +80,9 @@ final class JobStore {
             return List.of();
         }
         NavigableMap<Long, JobFailures> stored = inherited == null ? failures.readAll() : inherited;
+        if (inherited == null) {
+            stored.headMap(readSeq).clear(); // read before a rewind
+        }
         inherited = stored;
         readSeq = page.getLast().seq() + 1;
         List<Job> jobs = new ArrayList<>(page.size());
@@ -97,6 +100,12 @@ final class JobStore {
             stored.pollFirstEntry();
         }
         return jobs;
+    }
+
+    /** Continues reading at an earlier position. */
+    void rewind(long seq) {
+        readSeq = Math.min(readSeq, seq);
+        inherited = null;
     }
 
     private List<Queued> readPage() {
@@ -130,7 +139,7 @@ final class JobStore {
         return null;
     }
 
-    private void uncache(Job job) {
+    void uncache(Job job) {
         cachedBytes -= job.cached == null ? 0 : job.bytes;
         job.cached = null;
     }
@@ -159,7 +168,7 @@ final class JobStore {
 
     /** Tells the queue where it begins now. */
     void trim(@Nullable Job oldest) {
-        outbox().removedBelow(oldest == null ? readSeq : oldest.seq);
+        outbox().removedBelow(oldest == null ? readSeq : Math.min(readSeq, oldest.seq));
         lastChunk = List.of();
     }
 

@@ -8,10 +8,10 @@ import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.work.Job.State;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class JobTable {
     private final Runnable wake;
 
     /** By position, oldest first. */
-    private final LinkedHashMap<Long, Job> jobs = new LinkedHashMap<>();
+    private final TreeMap<Long, Job> jobs = new TreeMap<>();
 
     private final TreeSet<Job> delayed =
             new TreeSet<>(
@@ -39,6 +39,11 @@ final class JobTable {
     private long heapBytes;
     private long nextExpiryMillis = Message.NEVER;
     private long timerMillis;
+
+    /** The oldest job that is only on disk because no worker would take it. */
+    private @Nullable Job parked;
+
+    private boolean mayBeStuck;
 
     JobTable(ShardContext shard, JobStore store, Strategy strategy, Runnable wake) {
         this.shard = shard;
@@ -61,15 +66,65 @@ final class JobTable {
         return jobs.isEmpty() ? null : jobs.firstEntry().getValue();
     }
 
+    /** Like {@link #oldest}, including the parked jobs. */
+    @Nullable Job oldestStored() {
+        Job oldest = oldest();
+        return parked != null && (oldest == null || parked.seq < oldest.seq) ? parked : oldest;
+    }
+
+    private boolean isFull() {
+        return heapBytes
+                >= Math.clamp(shard.settings().memoryBytesMax(), HEAP_BYTES_MIN, HEAP_BYTES_MAX);
+    }
+
+    /** Makes room for later jobs. Newest first, so that no job moves up in its key's order. */
+    private void parkStuck() {
+        if (mayBeStuck) {
+            List<Job> stuck =
+                    jobs.descendingMap().values().stream()
+                            .filter(job -> job.state == State.READY && backlog.isStuck(job))
+                            .toList();
+            stuck.forEach(this::unload);
+            mayBeStuck = !stuck.isEmpty();
+            if (mayBeStuck && (parked == null || stuck.getLast().seq < parked.seq)) {
+                parked = stuck.getLast();
+            }
+        }
+    }
+
+    /** Reads the parked jobs again, because a worker may now take them. */
+    void unpark() {
+        if (parked != null) {
+            jobs.tailMap(parked.seq, true).descendingMap().values().stream()
+                    .filter(job -> job.state == State.READY)
+                    .toList()
+                    .forEach(this::unload);
+            store.rewind(parked.seq);
+            parked = null;
+        }
+    }
+
+    private void unload(Job job) {
+        backlog.remove(job);
+        jobs.remove(job.seq);
+        heapBytes -= job.heapBytes();
+        store.uncache(job);
+    }
+
     /** False at the end of the queue, or if too many jobs wait. */
     boolean readMore() {
-        if (heapBytes
-                >= Math.clamp(shard.settings().memoryBytesMax(), HEAP_BYTES_MIN, HEAP_BYTES_MAX)) {
+        if (isFull()) {
+            parkStuck();
+        }
+        if (isFull()) {
             return false;
         }
         List<Job> page = store.readNext();
         for (Job job : page) {
-            jobs.put(job.seq, job);
+            if (jobs.putIfAbsent(job.seq, job) != null) {
+                store.uncache(job); // read again after a rewind
+                continue;
+            }
             heapBytes += job.heapBytes();
             if (job.failures.deadReason() != null) {
                 markDead(job);
@@ -113,6 +168,7 @@ final class JobTable {
 
     /** Takes back a job in flight that has not failed. */
     void requeue(Job job) {
+        mayBeStuck |= job.wasSkipped();
         enqueue(job, State.READY);
         release(job);
     }
@@ -175,6 +231,7 @@ final class JobTable {
 
     int skip(int max) {
         int skipped = 0;
+        unpark();
         sweep();
         do {
             for (Job job :
@@ -195,11 +252,19 @@ final class JobTable {
             forget(job);
             return true;
         }
-        return store.withdrawUnread(seq);
+        if (job != null) {
+            return false;
+        }
+        boolean isParked = parked != null && seq >= parked.seq;
+        return store.withdrawUnread(seq) || isParked;
     }
 
     /** Drops the expired and purged jobs that no worker has. */
     void sweep() {
+        mayBeStuck = true; // a worker may have left
+        if (parked != null && store.size().messages() <= jobs.size()) {
+            unpark();
+        }
         long now = shard.clock().earliestMillis();
         Job oldest = oldest();
         if (nextExpiryMillis <= now || (oldest != null && store.isPurged(oldest))) {

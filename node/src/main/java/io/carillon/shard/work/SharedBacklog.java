@@ -16,6 +16,8 @@ final class SharedBacklog implements Backlog {
     /** Workers that finish their jobs in order to take a suspect; at most one per suspect. */
     private final Set<Worker> reserved = new LinkedHashSet<>();
 
+    private List<Worker> workers = List.of();
+
     private static final class Line {
         final TreeMap<Long, Job> jobs = new TreeMap<>();
 
@@ -76,7 +78,13 @@ final class SharedBacklog implements Backlog {
     public void released(Job job) {}
 
     @Override
+    public boolean isStuck(Job job) {
+        return !workers.isEmpty() && workers.stream().noneMatch(job::mayGoTo);
+    }
+
+    @Override
     public void rebalance(List<Worker> available) {
+        workers = available;
         reserved.clear();
         ordinary.cursors.clear();
         suspects.cursors.clear();

@@ -1,8 +1,10 @@
 package io.carillon.shard.work;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -20,6 +22,14 @@ final class StickyBacklog implements Backlog {
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
     private final Map<Worker, Share> shares = new LinkedHashMap<>();
     private int rememberedBytes;
+
+    /**
+     * Jobs that all workers have skipped, and later ones of their key and topic, until the next
+     * rebalance.
+     */
+    private final Map<Line, Set<Job>> stuck = new LinkedHashMap<>();
+
+    private record Line(String key, String topic) {}
 
     /** The jobs of one key. */
     private static final class Lane {
@@ -75,6 +85,14 @@ final class StickyBacklog implements Backlog {
 
     @Override
     public void remove(Job job) {
+        Set<Job> line = stuckWith(job);
+        if (line != null && line.remove(job)) {
+            if (line.isEmpty() || !isSkippedByAll(line.iterator().next())) {
+                stuck.remove(lineOf(job));
+                line.forEach(this::add); // they only waited for this one
+            }
+            return;
+        }
         Lane lane = laneOf(job);
         lane.waiting.remove(job.seq);
         refresh(lane);
@@ -104,6 +122,39 @@ final class StickyBacklog implements Backlog {
         }
     }
 
+    @Override
+    public boolean isStuck(Job job) {
+        Set<Job> line = stuckWith(job);
+        return line != null && line.contains(job);
+    }
+
+    private @Nullable Set<Job> stuckWith(Job job) {
+        return stuck.isEmpty() ? null : stuck.get(lineOf(job));
+    }
+
+    private Line lineOf(Job job) {
+        return new Line(keyOf.apply(job), job.topic);
+    }
+
+    private boolean isSkippedByAll(Job job) {
+        return job.wasSkipped()
+                && !shares.isEmpty()
+                && shares.keySet().stream().noneMatch(job::mayGoTo);
+    }
+
+    /** Lets the key's other topics pass. */
+    private void setStuckAside(Lane lane) {
+        while (!lane.waiting.isEmpty()) {
+            Job first = lane.waiting.firstEntry().getValue();
+            if (first.state != Job.State.READY
+                    || (stuckWith(first) == null && !isSkippedByAll(first))) {
+                return;
+            }
+            stuck.computeIfAbsent(lineOf(first), _ -> new LinkedHashSet<>()).add(first);
+            lane.waiting.remove(first.seq);
+        }
+    }
+
     private Lane laneOf(Job job) {
         return lanes.computeIfAbsent(keyOf.apply(job), key -> remember(new Lane(key)));
     }
@@ -119,6 +170,7 @@ final class StickyBacklog implements Backlog {
      */
     private void refresh(Lane lane) {
         retractOffer(lane);
+        setStuckAside(lane);
         if (lane.waiting.isEmpty()) {
             if (lane.isIdle() && !lane.remembered) {
                 lanes.remove(lane.key);
@@ -180,6 +232,8 @@ final class StickyBacklog implements Backlog {
     /** Levels the keys that have jobs first, and then all keys. */
     @Override
     public void rebalance(List<Worker> available) {
+        stuck.values().forEach(line -> line.forEach(job -> laneOf(job).waiting.put(job.seq, job)));
+        stuck.clear();
         shares.clear();
         available.forEach(worker -> shares.put(worker, new Share(worker)));
         if (rememberedBytes >= REMEMBERED_BYTES_MAX) {
@@ -187,8 +241,9 @@ final class StickyBacklog implements Backlog {
             rememberedBytes = 0;
             lanes.values().forEach(this::remember);
         }
+        List<Lane> idle = lanes.values().stream().filter(Lane::isIdle).toList();
         level(lanes.values().stream().filter(lane -> !lane.isIdle()).toList());
-        level(lanes.values().stream().filter(Lane::isIdle).toList());
+        level(idle);
     }
 
     private void level(List<Lane> group) {

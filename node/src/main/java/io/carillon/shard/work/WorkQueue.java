@@ -83,6 +83,7 @@ final class WorkQueue implements JobDispatcher {
             former.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
         }
         workers.add(new Worker(attachment, channel, receiveMaximum));
+        jobs.unpark();
         balanced = null;
         wake();
     }
@@ -110,13 +111,19 @@ final class WorkQueue implements JobDispatcher {
         switch (report.kind()) {
             case HELD -> worker.hold(report.packetId());
             case SENT -> worker.sent(report.packetId());
-            case READY -> worker.ready();
+            case READY -> {
+                if (!worker.isAvailable(spec.config().ackTimeoutMillis())) {
+                    jobs.unpark();
+                }
+                worker.ready();
+            }
             case DRAINING -> {
                 worker.drain();
                 balanced = null;
             }
             case PERMISSIONS_CHANGED -> {
                 worker.forgetSkips();
+                jobs.unpark();
                 balanced = null;
             }
             case DONE, REJECTED, LATER, SKIPPED, RETURNED, FAILED, SUSPECTED -> {
@@ -308,12 +315,13 @@ final class WorkQueue implements JobDispatcher {
         }
         jobs.sweep();
         store.removeExpired();
-        store.trim(jobs.oldest());
+        store.trim(jobs.oldestStored());
         wake();
     }
 
     WorkQueueStatus status() {
-        Job oldest = jobs.oldest();
+        Job first = jobs.oldestStored();
+        Job oldest = first != null && store.isPurged(first) ? jobs.oldest() : first;
         long age =
                 oldest == null || oldest.queuedMillis == 0
                         ? 0

@@ -120,7 +120,7 @@ final class ReplayAclTest {
         assertTrue(access.maySubscribe(ANN, REQUEST, QoS.AT_MOST_ONCE));
     }
 
-    private static Identity withToken(String... filters) {
+    static Identity withToken(String... filters) {
         return new Identity(
                 "c",
                 "ann",
@@ -131,11 +131,11 @@ final class ReplayAclTest {
                 Proof.LASTING);
     }
 
-    private static RuleSpec rule(boolean allows, String topic) {
+    static RuleSpec rule(boolean allows, String topic) {
         return new RuleSpec(allows, "subscribe", List.of(topic), List.of(), false, 2, true);
     }
 
-    private static Access access(AclFile file, RuleSpec... stored) throws AclException {
+    static Access access(AclFile file, RuleSpec... stored) throws AclException {
         Access access =
                 new Access(
                         (_, _) -> {},

@@ -33,7 +33,7 @@ public class NoPublisher implements ShardRouter {
     }
 
     @Override
-    public SharedSelection choose(TopicFilter sharedFilter) {
+    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
     }
 

@@ -365,7 +365,7 @@ class RoutesTest {
     }
 
     private static @Nullable String pickHere(TestNode node, String group, int party) {
-        Target target = node.trie.pickHere(TopicFilter.of(group), party, null);
+        Target target = node.trie.pickHere(TopicFilter.of(group), party, Topic.of("jobs"));
         return target == null ? null : target.subscriber().clientId();
     }
 

@@ -86,7 +86,7 @@ final class TestDispatch implements ShardRouter {
     }
 
     @Override
-    public SharedSelection choose(TopicFilter sharedFilter) {
+    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
     }
 

@@ -33,6 +33,7 @@ import io.carillon.simulation.random.workload.RemoteDevice;
 import io.carillon.simulation.random.workload.Retained;
 import io.carillon.simulation.random.workload.SharedGroups;
 import io.carillon.simulation.random.workload.Sink;
+import io.carillon.simulation.random.workload.Sites;
 import io.carillon.simulation.random.workload.Streams;
 import io.carillon.simulation.random.workload.Subscribers;
 import io.carillon.simulation.random.workload.Wills;
@@ -104,6 +105,7 @@ final class Run {
         add(Feature.CHURN, () -> new Churn(run, clients));
         add(Feature.RETAINED, () -> new Retained(run, clients));
         add(Feature.SHARED_GROUPS, () -> new SharedGroups(run, clients));
+        add(Feature.FILTERING_ACL, () -> new Sites(run, clients));
         add(Feature.SMALL_QUEUES, () -> LimitedQueues.dropping(run, clients));
         add(Feature.PROTECTED_QUEUES, () -> LimitedQueues.rejecting(run, clients));
         add(Feature.WORK_QUEUE, () -> new Jobs(run, clients));

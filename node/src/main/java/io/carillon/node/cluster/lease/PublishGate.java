@@ -120,8 +120,8 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     }
 
     @Override
-    public SharedSelection choose(TopicFilter sharedFilter) {
-        return router.choose(sharedFilter);
+    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
+        return router.choose(sharedFilter, topic);
     }
 
     @Override

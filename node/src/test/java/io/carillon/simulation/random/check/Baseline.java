@@ -79,7 +79,11 @@ public final class Baseline {
         // Each of these keeps a session for its messages and one for its dead letters.
         long queues =
                 2
-                        * Stream.of(Feature.WORK_QUEUE, Feature.SINK, Feature.BRIDGE)
+                        * Stream.of(
+                                        Feature.WORK_QUEUE,
+                                        Feature.SINK,
+                                        Feature.BRIDGE,
+                                        Feature.FILTERING_ACL)
                                 .filter(run.plan::has)
                                 .count();
         measure()

@@ -24,6 +24,8 @@ public enum Feature {
     EVICTION(35, 2),
     BROADCASTS(10, 2),
     ACL(30, 2),
+    /** An ACL file that grants subscriptions wider than the permissions. */
+    FILTERING_ACL(20, 4),
     /** Queues that outgrow their share of 64 MiB. */
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */

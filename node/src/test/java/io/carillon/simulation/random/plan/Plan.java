@@ -96,7 +96,10 @@ public record Plan(
 
     /** Whether clients log in as stored users, which classes and rules refer to. */
     public boolean hasUsers() {
-        return has(Feature.ACL) || has(Feature.SMALL_QUEUES) || has(Feature.PROTECTED_QUEUES);
+        return has(Feature.ACL)
+                || has(Feature.FILTERING_ACL)
+                || has(Feature.SMALL_QUEUES)
+                || has(Feature.PROTECTED_QUEUES);
     }
 
     public boolean chance(String choice, int percent) {

@@ -1,0 +1,66 @@
+package io.carillon.peers.route;
+
+import io.carillon.bytes.FieldReader;
+import io.carillon.bytes.FieldWriter;
+import io.carillon.cluster.interest.Attributes;
+import io.carillon.topic.Readership;
+import io.carillon.topic.TopicScope;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The permissions of a shared group's members, behind their {@link MemberCount}. From feature level
+ * 4.
+ */
+final class ReaderAttributes {
+    private static final int COUNT_BYTES = 3 * Integer.BYTES;
+
+    private ReaderAttributes() {}
+
+    /**
+     * Permissions that do not fit are left out. Those members then return what they may not read.
+     */
+    static Attributes append(Attributes count, List<Readership> readers) {
+        FieldWriter fields = new FieldWriter(64).putNumber(readers.size());
+        readers.forEach(
+                each ->
+                        fields.putText(each.scope().encode())
+                                .putNumber(each.rank())
+                                .putNumber(each.members()));
+        byte[] tail = fields.toBytes();
+        return COUNT_BYTES + tail.length > Attributes.BYTES_MAX
+                ? count
+                : Attributes.of(
+                        ByteBuffer.allocate(COUNT_BYTES + tail.length)
+                                .put(count.bytes())
+                                .put(tail)
+                                .array());
+    }
+
+    /** Empty if there are none, or they are invalid. */
+    static List<Readership> decode(Attributes attributes) {
+        byte[] bytes = attributes.bytes();
+        if (bytes.length <= COUNT_BYTES) {
+            return List.of();
+        }
+        FieldReader fields =
+                new FieldReader(
+                        Arrays.copyOfRange(bytes, COUNT_BYTES, bytes.length),
+                        IllegalArgumentException::new);
+        try {
+            List<Readership> readers = new ArrayList<>();
+            for (int left = fields.getCount(); left > 0; left--) {
+                readers.add(
+                        new Readership(
+                                TopicScope.decode(fields.getText()),
+                                fields.getInt(0, Readership.WITHHOLDING),
+                                fields.getInt(1, Integer.MAX_VALUE)));
+            }
+            return readers;
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
+    }
+}

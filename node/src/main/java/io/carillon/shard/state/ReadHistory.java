@@ -1,0 +1,131 @@
+package io.carillon.shard.state;
+
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.AccessPeriod;
+import io.carillon.topic.TopicScope;
+import io.carillon.topic.TopicSets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a client could read of one subscription over time. Immutable. */
+record ReadHistory(String pattern, List<Period> periods) {
+    static final long NEVER = Long.MAX_VALUE;
+    private static final int PERIODS_MAX = 8;
+
+    /** See {@link AccessPeriod}. Only the last one can be unknown. */
+    record Period(@Nullable TopicScope scope, long fromSeq, long fromMillis) {
+        TopicScope scopeOrAll() {
+            return scope == null ? TopicScope.ALL : scope;
+        }
+    }
+
+    static ReadHistory starting(String pattern, @Nullable TopicScope scope, long seq) {
+        return new ReadHistory(pattern, List.of(new Period(scope, seq, 0)));
+    }
+
+    static ReadHistory restored(String pattern, List<AccessPeriod> stored) {
+        return new ReadHistory(
+                pattern,
+                stored.stream()
+                        .map(
+                                each ->
+                                        new Period(
+                                                each.scope() == null
+                                                        ? null
+                                                        : TopicScope.decode(each.scope()),
+                                                each.fromSeq(),
+                                                each.fromMillis()))
+                        .toList());
+    }
+
+    List<AccessPeriod> stored() {
+        return periods.stream()
+                .map(
+                        each ->
+                                new AccessPeriod(
+                                        each.scope == null ? null : each.scope.encode(),
+                                        each.fromSeq,
+                                        each.fromMillis))
+                .toList();
+    }
+
+    /** True if the client could always read everything. */
+    boolean isUnrestricted() {
+        return periods.size() == 1 && endsWith(TopicScope.ALL);
+    }
+
+    boolean endsWith(@Nullable TopicScope scope) {
+        return Objects.equals(periods.getLast().scope, scope);
+    }
+
+    boolean matches(Topic topic) {
+        return TopicSets.matches(pattern, topic.name());
+    }
+
+    /** The last scope that is known. */
+    TopicScope current() {
+        return periods.get(Math.max(0, periods.size() - (endsWith(null) ? 2 : 1))).scopeOrAll();
+    }
+
+    /** What the client could read before its permissions last changed. */
+    TopicScope former() {
+        return TopicScope.union(
+                periods.stream()
+                        .limit(Math.max(0, periods.size() - (endsWith(null) ? 2 : 1)))
+                        .map(Period::scopeOrAll));
+    }
+
+    /** Begins a period. A scope that was unknown turns out to have been this one. */
+    ReadHistory then(@Nullable TopicScope scope, long seq, long nowMillis) {
+        List<Period> next = new ArrayList<>(periods);
+        long fromSeq = endsWith(null) ? next.removeLast().fromSeq : seq;
+        if (next.isEmpty() || !Objects.equals(next.getLast().scope, scope)) {
+            next.add(new Period(scope, fromSeq, nowMillis));
+        }
+        if (next.size() > PERIODS_MAX) {
+            Period oldest = next.removeFirst();
+            TopicScope both =
+                    TopicScope.union(Stream.of(oldest, next.getFirst()).map(Period::scopeOrAll));
+            next.set(0, new Period(both, oldest.fromSeq, oldest.fromMillis));
+        }
+        return new ReadHistory(pattern, List.copyOf(next));
+    }
+
+    /** The position from which messages of a topic are kept, or {@link #NEVER}. */
+    long keptFrom(Topic topic, long nowMillis, long withholdMillis) {
+        long fromSeq = NEVER;
+        long deadline = NEVER;
+        for (Period period : periods) {
+            if (period.scopeOrAll().includes(topic)) {
+                fromSeq =
+                        period.fromMillis >= deadline
+                                ? period.fromSeq
+                                : Math.min(fromSeq, period.fromSeq);
+                deadline = NEVER;
+            } else if (deadline == NEVER) {
+                deadline = period.fromMillis + withholdMillis;
+            }
+        }
+        return nowMillis >= deadline ? NEVER : fromSeq;
+    }
+
+    boolean hasPeriodEndedBy(long millis) {
+        return periods.size() > 1
+                && periods.get(1).scope != null
+                && periods.get(1).fromMillis <= millis;
+    }
+
+    /** Without the periods that had ended by then. Their forfeited messages must be gone. */
+    ReadHistory since(long millis) {
+        if (!hasPeriodEndedBy(millis)) {
+            return this;
+        }
+        List<Period> rest = new ArrayList<>(periods);
+        long fromSeq = rest.removeFirst().fromSeq;
+        rest.set(0, new Period(rest.getFirst().scope, fromSeq, 0));
+        return new ReadHistory(pattern, List.copyOf(rest)).since(millis);
+    }
+}

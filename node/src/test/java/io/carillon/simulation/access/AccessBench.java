@@ -1,0 +1,193 @@
+package io.carillon.simulation.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.auth.stored.StoredUser;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.session.PublishOutcome;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.simulation.Testbed;
+import io.carillon.simulation.matrix.Wire;
+import io.carillon.simulation.world.SimOperator;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Simulated nodes that grant every subscription and filter at delivery. Messages are numbered from
+ * 0.
+ */
+final class AccessBench {
+    final Testbed nodes;
+    private final List<Reader> readers = new ArrayList<>();
+    private int published;
+
+    /** Its user is its ID up to the first hyphen. */
+    final class Reader {
+        final List<Integer> got = new ArrayList<>();
+        boolean stalled;
+        private final String id;
+        private final boolean clean;
+        private Wire wire;
+
+        private Reader(String id, boolean clean) {
+            this.id = id;
+            this.clean = clean;
+        }
+
+        Reader connect() {
+            wire =
+                    new Wire(
+                            nodes.machine(readers.indexOf(this) % nodes.size()),
+                            MqttVersion.V3_1_1,
+                            false);
+            wire.send(
+                    new Connect(
+                            MqttVersion.V3_1_1,
+                            id,
+                            clean,
+                            0,
+                            null,
+                            Wire.userOf(id),
+                            null,
+                            ConnectProperties.DEFAULT));
+            run(1_000);
+            return this;
+        }
+
+        /** Waits long enough for an eviction. */
+        Reader disconnect() {
+            wire.close();
+            run(2_500);
+            return this;
+        }
+
+        private void poll() {
+            while (!stalled && wire.read() instanceof Packet packet) {
+                if (packet instanceof Publish publish) {
+                    got.add(ByteBuffer.wrap(publish.message().payload()).getInt());
+                    if (publish.qos().acknowledged()) {
+                        wire.send(new Puback(publish.packetId()));
+                    }
+                }
+            }
+        }
+    }
+
+    AccessBench(Path directory, boolean clustered, Map<String, ?> settings) throws IOException {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("acl.mosquittoSemantics", true);
+        all.put("acl.file", Files.writeString(directory.resolve("acl"), "pattern read t/%u\n"));
+        nodes = new Testbed(1, clustered, all, _ -> {});
+        await(nodes::isReady);
+        run(3_000);
+    }
+
+    Reader subscribe(String id, boolean clean, String filter) {
+        readers.add(new Reader(id, clean));
+        readers.getLast()
+                .connect()
+                .wire
+                .send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+        run(300);
+        return readers.getLast();
+    }
+
+    /** Replaces what a user may read besides {@code t/USER}. */
+    void allow(String user, String... filters) {
+        CompletableFuture<?> call =
+                nodes.operator()
+                        .putUser(
+                                user,
+                                StoredUser.EMPTY.withRules(
+                                        Stream.of(filters)
+                                                .map(
+                                                        each ->
+                                                                SimOperator.rule(
+                                                                        true,
+                                                                        "subscribe",
+                                                                        List.of(each)))
+                                                .toList()));
+        await(call::isDone);
+        call.join();
+        run(2_000);
+    }
+
+    /** Publishes rounds of one message per topic, and returns the numbers of the first topic. */
+    List<Integer> publish(int rounds, String... topics) {
+        return publish(QoS.AT_LEAST_ONCE, rounds, topics);
+    }
+
+    List<Integer> publish(QoS qos, int rounds, String... topics) {
+        List<Integer> first = new ArrayList<>();
+        List<PublishOutcome> outcomes = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            first.add(published);
+            for (String topic : topics) {
+                Message message =
+                        Message.of(
+                                Topic.of(topic),
+                                ByteBuffer.allocate(4).putInt(published++).array());
+                nodes.publish(0, new Publication(message, qos, false, "publisher"), outcomes::add);
+            }
+        }
+        run(2_000);
+        assertTrue(outcomes.stream().allMatch(PublishOutcome::isSuccess), outcomes::toString);
+        return first;
+    }
+
+    long total(Function<ShardMetrics, LongAdder> counter) {
+        return IntStream.range(0, nodes.size())
+                .mapToLong(node -> counter.apply(nodes.node(node).shards().metrics()).sum())
+                .sum();
+    }
+
+    /** Restarts the node that leads a session; in a cluster another one takes over meanwhile. */
+    void crashLeaderOf(String clientId) {
+        int node = nodes.leaderOf(Shards.number(clientId, Testbed.SHARDS));
+        nodes.crash(node);
+        run(5_000);
+        nodes.restart(node);
+        await(nodes::isReady);
+        run(2_000);
+    }
+
+    void run(long millis) {
+        long end = nodes.clock().millis() + millis;
+        await(() -> nodes.clock().millis() >= end);
+    }
+
+    void await(BooleanSupplier condition) {
+        long end = nodes.clock().millis() + 120_000;
+        while (!condition.getAsBoolean()) {
+            assertTrue(nodes.clock().millis() < end, "timed out");
+            readers.forEach(Reader::poll);
+            nodes.step(10);
+        }
+        assertEquals(0, nodes.failures());
+    }
+}

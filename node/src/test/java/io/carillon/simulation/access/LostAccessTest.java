@@ -1,0 +1,109 @@
+package io.carillon.simulation.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.simulation.access.AccessBench.Reader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A session keeps what its client has lost access to, for a while, and nothing else. */
+final class LostAccessTest {
+    private static final String LOADED = "mqtt.sessions.offlineInMemory";
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"false,1000", "false,0", "true,0"})
+    void aGrantAfterACrashRevealsOnlyWhatWasLost(boolean clustered, int loaded) throws IOException {
+        AccessBench bench = new AccessBench(directory, clustered, Map.of(LOADED, loaded));
+        bench.allow("ann", "t/lost");
+        // With two in a shard, evicted sessions get broadcasts.
+        List<Reader> apps =
+                IntStream.range(0, 5)
+                        .mapToObj(i -> bench.subscribe("ann-" + i, false, "t/#").disconnect())
+                        .toList();
+        List<Integer> owed = bench.publish(3, "t/lost", "t/never");
+        assertEquals(3L * apps.size(), bench.total(metrics -> metrics.queued));
+
+        bench.allow("ann");
+        bench.crashLeaderOf("ann-0");
+        owed.addAll(bench.publish(3, "t/lost", "t/never"));
+        assertEquals(List.of(), apps.getFirst().connect().disconnect().got);
+        bench.allow("ann", "t/#");
+        bench.crashLeaderOf("ann-1");
+        owed.addAll(bench.publish(3, "t/never"));
+
+        apps.forEach(app -> assertEquals(owed, app.connect().got));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,1000", "false,1000", "false,0"})
+    void theTimeoutEndsOnlyWhatIsWithheld(boolean online, int loaded) throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory, false, Map.of(LOADED, loaded, "acl.withholdTimeout", "10s"));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, "t/#");
+        if (!online) {
+            ann.disconnect();
+        }
+        bench.allow("ann");
+        List<Integer> owed = bench.publish(3, "t/ann", "t/lost");
+        assertEquals(0, bench.total(metrics -> metrics.queues.withheldDropped));
+        bench.run(20_000);
+        assertEquals(3, bench.total(metrics -> metrics.queues.withheldDropped));
+
+        owed.addAll(bench.publish(3, "t/ann", "t/lost"));
+        bench.allow("ann", "t/#");
+        owed.addAll(bench.publish(1, "t/lost"));
+        assertEquals(owed, ann.connect().got);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drop-oldest,1000", "reject-new,1000", "drop-oldest,0", "reject-new,0"})
+    void withheldMessagesDisplaceNoOthers(String policy, int loaded) throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        false,
+                        Map.of(
+                                LOADED,
+                                loaded,
+                                "mqtt.queue.maxMessages",
+                                20,
+                                "mqtt.queue.policy",
+                                policy));
+        bench.allow("ann", "t/lost");
+        List<Reader> apps =
+                IntStream.range(0, 5)
+                        .mapToObj(i -> bench.subscribe("ann-" + i, false, "t/#").disconnect())
+                        .toList();
+        List<Integer> owed = bench.publish(5, "t/ann", "t/lost");
+        bench.allow("ann");
+        owed.addAll(bench.publish(15, "t/ann", "t/lost", "t/lost", "t/never"));
+
+        apps.forEach(app -> assertEquals(owed, app.connect().got));
+    }
+
+    @Test
+    void deniedMessagesDoNotOverflowACleanSession() throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        false,
+                        Map.of("mqtt.queue.maxMessages", 20, "mqtt.maxInflight", 1));
+        Reader ann = bench.subscribe("ann", true, "t/#");
+        ann.stalled = true;
+        List<Integer> owed = bench.publish(15, "t/ann", "t/never", "t/never");
+        ann.stalled = false;
+        bench.run(1_000);
+        assertEquals(owed, ann.got);
+    }
+}

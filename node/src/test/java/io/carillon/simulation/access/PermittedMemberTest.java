@@ -1,0 +1,113 @@
+package io.carillon.simulation.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.access.AccessBench.Reader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A shared group gives each message to a member that may read it. */
+final class PermittedMemberTest {
+    private static final String GROUP = "$share/g/t/#";
+
+    @TempDir Path directory;
+
+    private static List<Integer> sorted(Reader... members) {
+        return Stream.of(members).flatMap(each -> each.got.stream()).sorted().toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,true", "false,false", "true,true", "true,false"})
+    void permittedMembersShareATopicEvenWhenBacklogged(boolean clustered, boolean clean)
+            throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        clustered,
+                        Map.of("mqtt.shared.maxBacklog", 2, "mqtt.maxInflight", 2));
+        Reader bob = bench.subscribe("bob", !clean, GROUP);
+        Reader one = bench.subscribe("ann-1", clean, GROUP);
+        Reader two = bench.subscribe("ann-2", clean, GROUP);
+        List<Integer> owed = bench.publish(QoS.AT_MOST_ONCE, 10, "t/ann", "t/bob");
+        assertEquals(5, one.got.size());
+
+        one.stalled = true;
+        two.stalled = true;
+        owed.addAll(bench.publish(20, "t/ann", "t/bob", "t/never"));
+        owed.addAll(bench.publish(20, "t/ann", "t/bob", "t/never"));
+        assertEquals(50, bob.got.size());
+        one.stalled = false;
+        two.stalled = false;
+        bench.run(2_000);
+        assertEquals(owed, sorted(one, two));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,true", "true,true", "true,false"})
+    void messagesFollowAMovedPermission(boolean clustered, boolean clean) throws IOException {
+        AccessBench bench = new AccessBench(directory, clustered, Map.of());
+        bench.allow("ann", "t/#");
+        Reader bob = bench.subscribe("bob", clean, GROUP);
+        Reader ann = bench.subscribe("ann", clean, GROUP);
+        List<Integer> before = bench.publish(5, "t/x");
+        bench.allow("ann");
+        List<Integer> between = clean ? List.of() : bench.publish(5, "t/x");
+        bench.allow("bob", "t/x");
+        List<Integer> after = bench.publish(20, "t/x");
+        bench.run(3_000);
+
+        assertEquals(before, ann.got);
+        assertEquals(Stream.concat(between.stream(), after.stream()).toList(), sorted(bob));
+    }
+
+    @Test
+    void aHandoverPassesWhatNoMemberMayRead() throws IOException {
+        AccessBench bench = new AccessBench(directory, false, Map.of());
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", true, GROUP);
+        ann.stalled = true;
+        List<Integer> hers = bench.publish(100, "t/ann");
+        List<Integer> his = bench.publish(100, "t/bob");
+        Reader bob = bench.subscribe("bob", false, GROUP);
+        ann.disconnect();
+        assertEquals(his, sorted(bob));
+
+        Reader successor = bench.subscribe("ann-2", true, GROUP);
+        bench.run(2_000);
+        assertEquals(hers, sorted(successor));
+    }
+
+    /** The long topic makes the unreadable jobs exceed the dispatcher's memory. */
+    @ParameterizedTest
+    @ValueSource(strings = {"round-robin", "sticky-topic", "sticky-publisher"})
+    void unreadableJobsHoldUpNoOthers(String strategy) throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        false,
+                        Map.of("workQueues.g.filter", "t/#", "workQueues.g.strategy", strategy));
+        Reader ann = bench.subscribe("ann", true, GROUP);
+        List<Integer> unreadable = new ArrayList<>();
+        List<Integer> owed = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            unreadable.addAll(bench.publish(60, "t/" + "x".repeat(50_000)));
+            owed.addAll(bench.publish(3, "t/ann"));
+        }
+        assertEquals(owed, ann.got);
+
+        bench.allow("ann", "t/#");
+        bench.run(5_000);
+        owed.addAll(unreadable);
+        assertEquals(owed, ann.got);
+    }
+}

@@ -1,0 +1,3 @@
+order: first-match
+rules:
+  - {userPrefix: site, allow: subscribe, topics: "data/#"}
