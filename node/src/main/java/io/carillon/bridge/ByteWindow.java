@@ -1,5 +1,6 @@
 package io.carillon.bridge;
 
+import io.carillon.net.listen.channel.SlowestLink;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,10 +13,13 @@ final class ByteWindow {
     static final long INITIAL_BYTES = 16 << 10;
     private static final long BYTES_MIN = 1 << 10;
     private static final long BYTES_MAX = 8 << 20;
+    private static final int RECORD_BYTES_MIN = 1 << 10;
+    private static final int RECORD_BYTES_MAX = 16 << 10;
     private static final long QUEUEING_MILLIS = 500;
 
-    /** 2,400 bit/s, less the headers of TCP and TLS. */
-    private static final double SLOWEST_BYTES_PER_MILLI = 0.24;
+    /** Less the headers of TCP and TLS. */
+    private static final double SLOWEST_BYTES_PER_MILLI =
+            0.8 * SlowestLink.BYTES_PER_SECOND / 1_000;
 
     /** Positions count the bytes of the connection. */
     private record Request(long start, long end, long confirmed, long sentMillis, long limit) {}
@@ -107,6 +111,14 @@ final class ByteWindow {
             target = Math.clamp(target, limit, limit + request.end() - confirmed);
         }
         limit = Math.clamp(target, BYTES_MIN, BYTES_MAX);
+    }
+
+    /**
+     * The size of a TLS record that takes about a second. A broker sees nothing of a record before
+     * its end, and its keep-alive would expire during a full one.
+     */
+    int recordBytes() {
+        return Math.clamp((long) (1_000 * bytesPerMilli), RECORD_BYTES_MIN, RECORD_BYTES_MAX);
     }
 
     /**

@@ -24,6 +24,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProbe.Wire {
-    private static final int TLS_RECORD_BYTES = 16 << 10;
+
     private static final int BUFFER_BYTES_MAX = 64 << 10;
     private static final Pingreq PINGREQ = new Pingreq();
 
@@ -243,6 +244,9 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         ByteBuf out = unsent;
         unsent = null;
         if (out != null && context != null && !closed) {
+            if (encrypted && context.pipeline().get(SslHandler.class) instanceof SslHandler tls) {
+                tls.setWrapDataSize(window.recordBytes());
+            }
             var _ = context.writeAndFlush(out, context.voidPromise());
         } else if (out != null) {
             out.release();
@@ -265,7 +269,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     private void ping(int seconds) {
         silentIntervals = heard || paused || withholding ? 0 : silentIntervals + 1;
         long neededMillis =
-                roundTripMillis + window.transferMillis(encrypted ? TLS_RECORD_BYTES : 0);
+                roundTripMillis + window.transferMillis(encrypted ? window.recordBytes() : 0);
         if (1_000L * seconds * silentIntervals > neededMillis) {
             timeOut("keep-alive timeout");
             return;

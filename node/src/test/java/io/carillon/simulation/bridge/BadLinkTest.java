@@ -48,6 +48,21 @@ final class BadLinkTest {
         assertEquals(1, sites.link.connections());
     }
 
+    @Test
+    void keepAliveWaitsForALargeMessageButNoticesADeadLink() {
+        sites.edge.set("bridges.b.keepAlive", "5s");
+        sites.link.shape(1_000, 300);
+        sites.start("3.1.1");
+        List<Published> sent = sites.publish("up/a", 1, 2, 20_000);
+        sites.awaitAt(sites.backend, 150, sent);
+        sites.world.pass(5_000);
+        assertEquals(1, sites.link.connections());
+
+        sites.link.blackhole();
+        sent.addAll(sites.publish("up/a", 1, 5, 100));
+        sites.awaitAt(sites.backend, 30, sent);
+    }
+
     @ParameterizedTest
     @CsvSource({"5, 50000", "3.1.1, 50000", "3.1.1, 5000", "3.1.1, 1000000"})
     void aLinkThatAlwaysBreaksWithinAMessageMakesNoDeadLetter(String protocol, int rate) {
