@@ -146,6 +146,7 @@ final class Limits {
                 config.get(MqttKeys.CONNECTION_RATE_BURST),
                 new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
                 config.get(MqttKeys.CONNECT_TIMEOUT),
+                !config.isGiven(MqttKeys.CONNECT_TIMEOUT),
                 config.get(MqttKeys.MAX_CONNECTIONS),
                 config.mqttSn().messageBytesMax());
     }

@@ -84,9 +84,11 @@ class SlowLinkTest {
     void aLongUploadCountsForTheKeepAliveUntilItStops() {
         start(Map.of());
         Device device = new Device(true, 5);
+        world.pass(3_000);
+        device.subscribe();
         device.socket.shape(1_000, 300);
         device.publish(QoS.AT_LEAST_ONCE, 20_000, 1);
-        world.pass(9_500);
+        world.pass(6_500);
         assertEquals(1, device.pings, "before the client gives up on its queued PINGREQ");
         world.pass(30_000);
         assertTrue(device.socket.isOpenAtServer());

@@ -34,6 +34,7 @@ import io.carillon.net.connection.Stage;
 import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.listen.channel.HandshakeEvent;
+import io.carillon.net.listen.channel.TransferAllowance;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.Timeouts;
 import io.carillon.session.ProtocolViolation;
@@ -68,6 +69,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     private boolean counted;
     private boolean queued;
     private boolean extended;
+    private long allowedMillis;
     private long connectNanos;
 
     public ConnectFlow(ClientConnection connection, Broker broker, OpenConnections open) {
@@ -118,6 +120,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     }
 
     private void connect(Connect packet) {
+        if (TransferAllowance.end(connection.channel())) {
+            startTimeout(); // the transfer may have used up the time for admission
+        }
         ClientLimits limits = broker.limits();
         NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits, open::assignClientId);
         negotiated = agreed;
@@ -399,6 +404,12 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     protected void timedOut() {
+        long earnedMillis = TransferAllowance.millis(connection.channel()) - allowedMillis;
+        if (earnedMillis > 0) {
+            allowedMillis += earnedMillis;
+            startTimeout(earnedMillis);
+            return;
+        }
         if (connection.isClientGone() && !extended) {
             extended = true; // it cannot retry its pipelined messages
             startTimeout();

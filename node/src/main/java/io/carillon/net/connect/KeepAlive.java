@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 final class KeepAlive extends Timeouts.Entry {
     private final ClientConnection connection;
     private final long silenceNanosMax;
-    private long packetNanos;
+    private long heardNanos;
     private long readNanos;
+    private long pingrespDueNanos;
     private boolean midPacket;
 
     /**
@@ -39,13 +40,23 @@ final class KeepAlive extends Timeouts.Entry {
 
     /** Bytes have arrived, if only a part of a packet or TLS record. */
     void heard(boolean wholePacket) {
+        long nowNanos = connection.nowNanos();
         if (wholePacket || midPacket) { // a single fragment is no transfer yet
-            readNanos = connection.nowNanos();
+            heardNanos = nowNanos;
         }
-        if (wholePacket) {
-            packetNanos = readNanos;
-        }
+        long halfKeepAlive = silenceNanosMax / 3;
+        boolean uploading =
+                !wholePacket && nowNanos - readNanos < halfKeepAlive && connection.gate().isOpen();
+        readNanos = nowNanos;
         midPacket = !wholePacket;
+        if (!uploading) {
+            pingrespDueNanos = nowNanos + halfKeepAlive * 3 / 2;
+        } else if (nowNanos - pingrespDueNanos >= 0
+                && connection.nanosSincePing() >= silenceNanosMax) {
+            // Its PINGREQ is stuck behind its own upload, and it would give up without a response.
+            pingrespDueNanos = nowNanos + halfKeepAlive;
+            connection.write(new Pingresp());
+        }
     }
 
     void stop() {
@@ -57,29 +68,16 @@ final class KeepAlive extends Timeouts.Entry {
         if (!connection.gate().isOpen()) {
             heard(true); // the node is not reading
         }
-        long left = silenceNanosMax - (connection.nowNanos() - packetNanos);
-        if (left <= 0) {
-            left = extendForTransfer();
-        }
+        long silence =
+                Math.min(connection.nowNanos() - heardNanos, connection.out().nanosSinceDownload());
+        long left = silenceNanosMax - silence;
         if (left <= 0) {
             connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
             connection.close(
                     ReasonCode.KEEP_ALIVE_TIMEOUT,
                     "no packet received within 1.5 times the keep alive");
-        } else if (!connection.isClosed()) {
+        } else {
             connection.deliveryLoop().timeouts().set(this, left);
         }
-    }
-
-    /** The time until the next check; not positive if no transfer is in progress. */
-    private long extendForTransfer() {
-        long halfKeepAlive = silenceNanosMax / 3;
-        long sinceRead = connection.nowNanos() - readNanos;
-        if (sinceRead < 2 * halfKeepAlive) {
-            // Its PINGREQ is stuck behind its own upload, and it would give up without a response.
-            connection.write(new Pingresp());
-        }
-        long silence = Math.min(sinceRead, connection.out().nanosSinceDownload());
-        return Math.min(silenceNanosMax - silence, halfKeepAlive);
     }
 }

@@ -3,6 +3,7 @@ package io.carillon.net.listen;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.channel.TransferAllowance;
 import io.carillon.net.listen.limit.Admission;
 import io.carillon.net.listen.limit.BusyRefusal;
 import io.carillon.net.listen.proxy.ProxyGate;
@@ -34,6 +35,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
     private static final int REQUEST_BODY_BYTES_MAX = 1 << 10;
 
     private final ListenerConfig listener;
+    private final boolean allowsTransferTime;
     private final @Nullable ProxyGate proxies;
     private final @Nullable TlsContext tls;
     private final Admission admission;
@@ -43,6 +45,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
 
     ChannelSetup(
             ListenerConfig listener,
+            boolean allowsTransferTime,
             @Nullable ProxyGate proxies,
             @Nullable TlsContext tls,
             Admission admission,
@@ -51,6 +54,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
             Function<EventLoop, HandshakeScheduler> handshakes) {
         this.handshakes = handshakes;
         this.listener = listener;
+        this.allowsTransferTime = allowsTransferTime;
         this.proxies = proxies;
         this.tls = tls;
         this.admission = admission;
@@ -89,6 +93,9 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
 
     private void build(Channel channel, ChannelHandler top) {
         ChannelPipeline pipeline = channel.pipeline();
+        if (allowsTransferTime && !listener.type().isDatagram()) {
+            pipeline.addLast(new TransferAllowance());
+        }
         if (listener.type().isDatagram()) {
             DtlsGate gate = channel.parent().pipeline().get(DtlsGate.class);
             if (gate != null && !gate.link(channel)) {

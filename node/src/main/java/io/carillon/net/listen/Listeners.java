@@ -202,6 +202,7 @@ public final class Listeners implements AutoCloseable {
                         .orElse(null);
         return new ChannelSetup(
                 config,
+                limits.allowsTransferTime(),
                 proxies,
                 tls,
                 config.type().isDatagram() ? datagramAdmission : admission,

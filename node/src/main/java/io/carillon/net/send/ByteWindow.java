@@ -20,6 +20,11 @@ final class ByteWindow {
     /** A socket that takes a message of this size at once is unlikely to lead to a slow link. */
     private static final int LARGE_BYTES = 128 << 10;
 
+    static final int SMALL_BATCH_BYTES = 512;
+
+    /** What may precede the first message on a TLS connection. */
+    private static final int SESSION_TICKETS_BYTES = 3 << 10;
+
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final class Sent {
@@ -35,6 +40,7 @@ final class ByteWindow {
         }
     }
 
+    private final boolean tls;
     private final int initialBytes;
     private final long latencyNanosMax;
     private @Nullable Sent oldest;
@@ -50,7 +56,8 @@ final class ByteWindow {
     private boolean delaysAcknowledgements;
 
     /** The first flight takes half a keep-alive on the slowest link. */
-    ByteWindow(int keepAliveSeconds) {
+    ByteWindow(int keepAliveSeconds, boolean tls) {
+        this.tls = tls;
         initialBytes =
                 Math.clamp(
                         (long) keepAliveSeconds * SlowestLink.BYTES_PER_SECOND / 2,
@@ -62,6 +69,25 @@ final class ByteWindow {
 
     boolean hasRoom() {
         return flightBytes < limitBytes || suspended;
+    }
+
+    /** A client can't acknowledge a message before it has the whole TLS record. */
+    boolean needsSmallBatches() {
+        return tls
+                && oldest != null
+                && limitBytes <= INITIAL_BYTES_MAX
+                && roundTripNanos > QUEUEING_NANOS;
+    }
+
+    private long bytesUntilAcknowledgement(Sent first) {
+        if (!tls) {
+            return first.bytes;
+        }
+        long bytes = 0;
+        for (Sent each = first; each != null && bytes < SMALL_BATCH_BYTES; each = each.next) {
+            bytes += each.bytes;
+        }
+        return bytes + (roundTripNanos == UNKNOWN ? SESSION_TICKETS_BYTES : 0);
     }
 
     void sent(int bytes, long nowNanos) {
@@ -127,7 +153,7 @@ final class ByteWindow {
                         : Math.min(
                                 latencyNanosMax,
                                 SlowestLink.ROUND_TRIP_NANOS
-                                        + SlowestLink.nanosFor(oldest.bytes)
+                                        + SlowestLink.nanosFor(bytesUntilAcknowledgement(oldest))
                                         + QUEUEING_NANOS);
         if (nowNanos - silentSinceNanos >= patienceNanos) {
             suspended = true;

@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,8 @@ public final class SendPacer extends Timeouts.Entry {
         this.bytesMax = bytesMax;
         this.flushLater = flushLater;
         socket = new SocketWriter(context, flushLater);
-        window = keepAliveSeconds == 0 ? null : new ByteWindow(keepAliveSeconds);
+        boolean tls = context.pipeline().get(SslHandler.class) != null;
+        window = keepAliveSeconds == 0 ? null : new ByteWindow(keepAliveSeconds, tls);
         progressNanos = socket.nowNanos();
     }
 
@@ -108,7 +110,9 @@ public final class SendPacer extends Timeouts.Entry {
     }
 
     public int batchBytes() {
-        return socket.batchBytes();
+        return window != null && window.needsSmallBatches()
+                ? ByteWindow.SMALL_BATCH_BYTES
+                : socket.batchBytes();
     }
 
     /** Writes and flushes ahead of the backlog. */
@@ -132,7 +136,7 @@ public final class SendPacer extends Timeouts.Entry {
             return false;
         }
         ByteBuf batch = removeChunk();
-        while (canDrain() && batch.readableBytes() + backlog.firstBytes() <= socket.batchBytes()) {
+        while (canDrain() && batch.readableBytes() + backlog.firstBytes() <= batchBytes()) {
             ByteBuf next = removeChunk();
             batch.writeBytes(next);
             next.release();

@@ -115,6 +115,7 @@ public final class ListenersUnderTest implements AutoCloseable {
                 config.get(MqttKeys.CONNECTION_RATE_BURST),
                 new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
                 config.get(MqttKeys.CONNECT_TIMEOUT),
+                !config.isGiven(MqttKeys.CONNECT_TIMEOUT),
                 config.get(MqttKeys.MAX_CONNECTIONS),
                 DATAGRAM_BYTES_MAX);
     }

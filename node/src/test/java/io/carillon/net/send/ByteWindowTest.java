@@ -1,6 +1,8 @@
 package io.carillon.net.send;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ByteWindowTest {
-    private final ByteWindow window = new ByteWindow(60);
+    private final ByteWindow window = new ByteWindow(60, true);
     private long nowNanos;
 
     @Test
@@ -21,6 +23,18 @@ class ByteWindowTest {
         rounds(1, 1);
         nowNanos += TimeUnit.MINUTES.toNanos(1);
         assertEquals(List.of(9), rounds(1));
+    }
+
+    @Test
+    void onlySilenceThatTheSlowestLinkCannotExplainLiftsTheLimit() {
+        for (int i = 0; i < 9; i++) {
+            window.sent(1_000, 0);
+        }
+        assertTrue(window.needsSmallBatches());
+        window.suspendIfSilent(TimeUnit.SECONDS.toNanos(16));
+        assertFalse(window.hasRoom(), "session tickets and the first record take that long");
+        window.suspendIfSilent(TimeUnit.SECONDS.toNanos(17));
+        assertTrue(window.hasRoom());
     }
 
     /** The kilobytes sent in each round, all of which are acknowledged after so long. */

@@ -11,6 +11,7 @@ import io.carillon.address.AddressGroups;
  * @param connectionsBurst how many of these may come at once
  * @param addresses which ones count as one
  * @param handshakeTimeoutMillis longest time for a TLS handshake
+ * @param allowsTransferTime whether a {@link TransferAllowance} extends that time
  * @param datagramClientsMax clients by UDP, which take no files; counted apart
  * @param datagramBytesMax largest datagram
  */
@@ -21,5 +22,6 @@ public record ListenLimits(
         int connectionsBurst,
         AddressGroups addresses,
         long handshakeTimeoutMillis,
+        boolean allowsTransferTime,
         int datagramClientsMax,
         int datagramBytesMax) {}

@@ -3,6 +3,7 @@ package io.carillon.net.listen.tls;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.HandshakeEvent;
+import io.carillon.net.listen.channel.TransferAllowance;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -30,6 +31,7 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
     private final LongAdder failures;
     private @Nullable Future<?> timeout;
     private boolean queued;
+    private long allowedMillis;
 
     public TlsOutcome(TlsContext tls, LongAdder failures) {
         this.tls = tls;
@@ -43,8 +45,22 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
 
     private void startTimeout(ChannelHandlerContext context, long millis) {
         stopTimeout();
-        Runnable late = () -> refuse(context, "handshake timed out after " + millis + "ms");
-        timeout = context.executor().schedule(late, millis, TimeUnit.MILLISECONDS);
+        timeout =
+                context.executor().schedule(() -> timedOut(context), millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void timedOut(ChannelHandlerContext context) {
+        long earnedMillis = TransferAllowance.millis(context.channel()) - allowedMillis;
+        if (earnedMillis > 0) {
+            allowedMillis += earnedMillis;
+            startTimeout(context, earnedMillis);
+        } else {
+            refuse(
+                    context,
+                    "handshake timed out after "
+                            + (tls.handshakeTimeoutMillis() + allowedMillis)
+                            + "ms");
+        }
     }
 
     @Override

@@ -1,0 +1,55 @@
+package io.carillon.net.listen.channel;
+
+import io.carillon.loop.OnEventLoop;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Extends the connect timeout by the time that a connection's bytes take on the {@link
+ * SlowestLink}. Certificates and tokens earn what they need, and a silent or trickling socket next
+ * to nothing.
+ */
+@OnEventLoop
+public final class TransferAllowance extends ChannelDuplexHandler {
+    private static final long SECONDS_MAX = 60;
+
+    private long bytes;
+
+    /** The whole seconds earned so far, in milliseconds; 0 for a channel without this handler. */
+    public static long millis(Channel channel) {
+        TransferAllowance allowance = channel.pipeline().get(TransferAllowance.class);
+        long seconds = allowance == null ? 0 : allowance.bytes / SlowestLink.BYTES_PER_SECOND;
+        return TimeUnit.SECONDS.toMillis(Math.min(SECONDS_MAX, seconds));
+    }
+
+    /** Stops counting. Returns whether the channel had earned any time. */
+    public static boolean end(Channel channel) {
+        boolean earned = millis(channel) > 0;
+        if (channel.pipeline().get(TransferAllowance.class) != null) {
+            channel.pipeline().remove(TransferAllowance.class);
+        }
+        return earned;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        count(message);
+        context.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        count(message);
+        var _ = context.write(message, promise);
+    }
+
+    private void count(Object message) {
+        if (message instanceof ByteBuf buffer) {
+            bytes += buffer.readableBytes();
+        }
+    }
+}
