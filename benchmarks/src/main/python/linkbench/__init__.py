@@ -1,0 +1,1 @@
+"""Clients and bridges over slow and unreliable links, against Carillon and Mosquitto."""
