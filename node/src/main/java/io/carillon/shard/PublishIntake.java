@@ -176,12 +176,15 @@ final class PublishIntake {
         }
     }
 
-    /** A cluster numbers QoS 1 messages too, but their publishers must not wait for disk space. */
+    /**
+     * A cluster numbers QoS 1 messages too, but their publishers must not wait for disk space.
+     * Without attempts they do, because an MQTT 3 client would resend out of order.
+     */
     private boolean failsOnFullDisk(Publication publication) {
         return publication.qos() == QoS.AT_LEAST_ONCE
                 && publication.source() == Source.PUBLISHER
                 && !shard.diskSpace().mayGrow(shard.number())
-                && shard.settings().features().allows(Capability.RECORDED_REJECTIONS);
+                && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS);
     }
 
     private boolean isBehindOverflow(Publication publication) {

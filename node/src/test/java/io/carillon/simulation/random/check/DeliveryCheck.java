@@ -162,7 +162,13 @@ public final class DeliveryCheck {
     private boolean mayBeOvertaken(Published message) {
         return message.transmissions > 1
                 && (message.version.hasProperties() || message.sentAt < run.resendsOrderedFrom)
-                && run.limitedFilters.stream().anyMatch(message::matches);
+                && (run.limitedFilters.stream().anyMatch(message::matches)
+                        || metFullDisks(message));
+    }
+
+    private boolean metFullDisks(Published message) {
+        Long shortage = run.shortOfSpace.ceiling(message.sentAt - 100);
+        return shortage != null && shortage <= message.acknowledgedAt;
     }
 
     public void noLoss(Predicate<Published> owed) {

@@ -3,6 +3,7 @@ package io.carillon.simulation.random.fault;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNode;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Slow, full, lost and corrupt disks. Data is destroyed on only one node at a time. */
 final class DiskFaults {
@@ -10,6 +11,7 @@ final class DiskFaults {
     private final Outages outages;
     private final NodeFaults nodes;
     private final Redundancy redundancy;
+    private boolean watchingSpace;
 
     DiskFaults(RunContext run, Outages outages, NodeFaults nodes, Redundancy redundancy) {
         this.run = run;
@@ -34,12 +36,26 @@ final class DiskFaults {
 
     /** Another program takes the whole volume, or leaves less than the reserve. */
     boolean fill(SimNode node, long millis) {
+        if (!watchingSpace) {
+            watchingSpace = true;
+            run.every(50, this::recordShortage);
+        }
         long leftBytes = run.world.chance(30) ? 0 : 24 << 20;
         return outages.begin(
                 node + "'s disk is full",
                 1_000 + millis,
                 () -> node.disk().foreignBytes(Math.max(0, node.disk().freeBytes() - leftBytes)),
                 () -> node.disk().foreignBytes(0));
+    }
+
+    private void recordShortage() {
+        for (SimNode node : run.nodes) {
+            if (node.isUp()
+                    && !IntStream.range(0, run.plan.shards())
+                            .allMatch(node.core().shards().diskSpace()::mayGrow)) {
+                run.shortOfSpace.add(run.now());
+            }
+        }
     }
 
     boolean lose(SimNode node) {

@@ -19,7 +19,9 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +47,9 @@ public final class RunContext {
 
     /** The filters of receivers that can fill up and then reject messages. */
     public final List<String> limitedFilters = new ArrayList<>();
+
+    /** The times at which some shard had no quorum with free space, and so rejected messages. */
+    public final NavigableSet<Long> shortOfSpace = new TreeSet<>();
 
     /** Each sends a burst, so that a fault strikes messages in flight. */
     public final List<Runnable> bursts = new ArrayList<>();
