@@ -302,6 +302,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     JobFeed jobs() {
         if (jobs == null) {
             jobs = new JobFeed();
+            filtered = true; // a backlog can predate the filter that SUBSCRIBE has checked
             connection.out().removeByteWindow();
         }
         return jobs;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.auth.stored.StoredUser;
+import io.carillon.connector.ConnectorKind;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
@@ -100,7 +101,7 @@ final class AccessBench {
 
     AccessBench(Path directory, boolean clustered, Map<String, ?> settings) throws IOException {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put("acl.mosquittoSemantics", true);
+        all.putIfAbsent("acl.mosquittoSemantics", true);
         all.put("acl.file", Files.writeString(directory.resolve("acl"), "pattern read t/%u\n"));
         nodes = new Testbed(1, clustered, all, _ -> {});
         await(nodes::isReady);
@@ -132,6 +133,14 @@ final class AccessBench {
                                                                         "subscribe",
                                                                         List.of(each)))
                                                 .toList()));
+        apply(call);
+    }
+
+    void declareWorkQueue(String filter) {
+        apply(nodes.operator().define(ConnectorKind.WORK_QUEUE, "g", Map.of("filter", filter)));
+    }
+
+    private void apply(CompletableFuture<?> call) {
         await(call::isDone);
         call.join();
         run(2_000);

@@ -110,4 +110,15 @@ final class PermittedMemberTest {
         owed.addAll(unreadable);
         assertEquals(owed, ann.got);
     }
+
+    @Test
+    void jobsOfAFormerFilterAreAuthorized() throws IOException {
+        AccessBench bench =
+                new AccessBench(directory, false, Map.of("acl.mosquittoSemantics", false));
+        bench.declareWorkQueue("t/#");
+        List<Integer> owed = bench.publish(3, "t/ann", "t/payroll");
+        bench.declareWorkQueue("t/ann");
+
+        assertEquals(owed, bench.subscribe("ann", true, "$share/g/t/ann").got);
+    }
 }
