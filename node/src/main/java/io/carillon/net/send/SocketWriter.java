@@ -10,9 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.uring.IoUringChannelOption;
-import io.netty.channel.uring.IoUringSocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -168,10 +166,12 @@ final class SocketWriter {
             return;
         }
         unsentBytesMax = bytes;
+        // By name, because the embedded broker lacks the classes of the native transports.
+        String transport = channel.getClass().getSimpleName();
         try {
-            if (channel instanceof EpollSocketChannel) {
+            if (transport.equals("EpollSocketChannel")) {
                 channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, (long) bytes);
-            } else if (channel instanceof IoUringSocketChannel) {
+            } else if (transport.equals("IoUringSocketChannel")) {
                 channel.config().setOption(IoUringChannelOption.TCP_NOTSENT_LOWAT, (long) bytes);
             }
         } catch (ChannelException _) {
