@@ -164,7 +164,8 @@ public final class StoreRecovery implements AutoCloseable {
     }
 
     private boolean canOpenStore() throws IOException {
-        return volume.freeBytes() >= store.reserveBytes() && volume.isWritable();
+        return volume.freeBytes() >= Math.min(store.reserveBytes(), volume.totalBytes() / 4)
+                && volume.isWritable();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.carillon.cluster.link;
 
+import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
@@ -132,6 +133,14 @@ public final class PeerLinks {
         if (link != null) {
             context.post(link.sender()::giveUp);
         }
+    }
+
+    /**
+     * The node is a member with this disk, so its former disk no longer reserves the name. New
+     * leaders wait for each member's link.
+     */
+    public void admitted(NodeId peer, DiskId disk) {
+        context.post(() -> receivers.admitted(peer, disk));
     }
 
     /**

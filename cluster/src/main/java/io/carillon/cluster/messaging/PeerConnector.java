@@ -55,6 +55,7 @@ public final class PeerConnector implements MembersListener {
 
     @Override
     public void joined(Peer peer) {
+        links.admitted(peer.node(), peer.incarnation().disk());
         Search search = new Search(peer);
         searches.put(peer.node(), search);
         look(search);

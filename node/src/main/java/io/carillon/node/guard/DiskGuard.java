@@ -171,7 +171,7 @@ public final class DiskGuard implements AutoCloseable {
         if (changed && nowLow) {
             LOG.error(
                     "{}: rejecting messages that must be stored, and delaying QoS 2 messages, until space is"
-                            + " freed; find the largest data with carillonctl session list --sort bytes and carillonctl"
+                            + " freed, unless a quorum of other nodes has space; find the largest data with carillonctl session list --sort bytes and carillonctl"
                             + " retained list --sort bytes",
                     full);
         } else if (changed) {

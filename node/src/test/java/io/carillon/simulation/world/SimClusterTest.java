@@ -266,6 +266,24 @@ class SimClusterTest {
     }
 
     @Test
+    void aNodeThatReturnsAtOnceWithANewDiskDelaysNoClient() {
+        List<SimNode> nodes = three();
+        Probe client = new Probe(nodes.getLast(), "c", null);
+        SimNode node = nodes.getFirst();
+        node.stop();
+        await(() -> !node.isUp());
+        node.disk().quarantine();
+        node.start();
+        for (int i = 0; i < 50; i++) {
+            long start = world.now();
+            assertFalse(client.retain("a").isError());
+            assertTrue(world.now() - start < 2_000, "waited " + (world.now() - start));
+            world.pass(150);
+        }
+        assertTrue(node.isReady(), node::obstacle);
+    }
+
+    @Test
     void twoCorruptNodesKeepTheirStores() {
         List<SimNode> nodes = three();
         nodes.subList(0, 2).forEach(node -> node.disk().corruptUnreadBlock());

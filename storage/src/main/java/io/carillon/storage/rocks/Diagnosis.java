@@ -46,7 +46,7 @@ final class Diagnosis {
     StorageException during(String what, RocksDBException e) {
         String detail = detail(e);
         String start = "the store in " + directory.db() + " can't " + what + ": ";
-        if (isCorruption(e)) {
+        if (isCorruption(e) || (what.equals("read") && isBadSector(e))) {
             String message =
                     start
                             + "its data is corrupt ("
@@ -79,6 +79,12 @@ final class Diagnosis {
 
     private static boolean isCorruption(RocksDBException e) {
         return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
+    }
+
+    /** A read error on a disk that otherwise works. */
+    private boolean isBadSector(RocksDBException e) {
+        return detail(e).contains("Input/output error")
+                && (corruption() != null || new StoreFiles(directory.path()).areWritable());
     }
 
     private static boolean isDiskFull(RocksDBException e) {

@@ -37,8 +37,11 @@ import org.slf4j.LoggerFactory;
 public final class RocksStore implements Store {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
 
-    /** A new table file and a new log file, on a disk that is short of space. */
-    private static final long NEW_FILES_BYTES = 16L << 20;
+    /** Two log files and two table files, at their size on a disk that is short of space. */
+    private static final long NEW_FILES_BYTES = 32L << 20;
+
+    /** Small, because deletions free no space until they are flushed. */
+    private static final long FLUSH_MARGIN_BYTES = 1L << 20;
 
     private final DataDirectory directory;
     private final Diagnosis diagnosis;
@@ -238,7 +241,7 @@ public final class RocksStore implements Store {
 
     /** A flush that does not fit fails the store, whereas the open log has preallocated space. */
     boolean canFlush(long freeBytes) {
-        return freeBytes >= read(RocksFigure.MEMORY_BYTES) + NEW_FILES_BYTES / 2;
+        return freeBytes >= read(RocksFigure.MEMORY_BYTES) + FLUSH_MARGIN_BYTES;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.carillon.cluster.link.inbound;
 
+import io.carillon.cluster.DiskId;
 import io.carillon.cluster.link.frame.Control.Hello;
 import io.carillon.cluster.link.frame.FrameDamaged;
 import io.carillon.cluster.link.frame.LinkIdentity;
@@ -64,6 +65,13 @@ public final class Receiver {
     KnownPeer known() {
         boolean holdsName = connection != null || quietMillis < NAME_MILLIS;
         return new KnownPeer(identity, series, attempt, holdsName);
+    }
+
+    /** Frees the name for that disk, unless this one is still connected. */
+    void yieldName(DiskId disk) {
+        if (connection == null && !identity.disk().equals(disk)) {
+            quietMillis = NAME_MILLIS;
+        }
     }
 
     boolean isConnected() {

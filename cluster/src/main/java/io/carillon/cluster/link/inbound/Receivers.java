@@ -1,5 +1,6 @@
 package io.carillon.cluster.link.inbound;
 
+import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.frame.Control.Hello;
 import io.carillon.cluster.link.peer.KnownPeer;
@@ -37,6 +38,13 @@ public final class Receivers {
         Receiver next = make.apply(hello);
         receivers.put(node, next);
         return next;
+    }
+
+    public void admitted(NodeId node, DiskId disk) {
+        Receiver receiver = receivers.get(node);
+        if (receiver != null) {
+            receiver.yieldName(disk);
+        }
     }
 
     public void beat() {
