@@ -21,6 +21,7 @@ public final class CompactionGuard {
     private final RocksStore store;
     private final LongSupplier freeBytes;
     private long idleFreeBytes;
+    private long errors;
     private boolean paused;
 
     CompactionGuard(RocksStore store, LongSupplier freeBytes) {
@@ -46,13 +47,18 @@ public final class CompactionGuard {
         long floor = Math.min(store.reserveBytes(), idleFreeBytes / 3);
         if (paused) {
             paused = false;
+            errors = store.backgroundErrors();
             store.pauseCompactions(false);
-        } else if (compacting && free <= floor) {
+        } else if ((compacting && free <= floor) || store.backgroundErrors() > errors) {
             paused = true;
             store.pauseCompactions(true);
             LOG.warn(
-                    "postponing compactions, because they would fill the disk of {}; free space or enlarge the volume",
+                    "postponing compactions, because one has failed or would fill the disk of {}; check its free space",
                     store.dataDir());
+            // An abort can come too late.
+            if (store.backgroundErrors() > errors && store.canFlush(freeBytes.getAsLong())) {
+                store.unblockCompactions();
+            }
             return PAUSE_MILLIS;
         }
         return Math.clamp(

@@ -111,9 +111,8 @@ final class OpenDb {
     void pauseCompactions(boolean paused) {
         MutableColumnFamilyOptions options =
                 MutableColumnFamilyOptions.builder().setDisableAutoCompactions(paused).build();
-        if (paused) {
-            rocks.abortAllCompactions();
-        }
+        rocks.abortAllCompactions(); // also to resume: none may run unwatched during these slow
+        // calls
         for (ColumnFamilyHandle each : handles) {
             try {
                 rocks.setOptions(each, options);
@@ -122,9 +121,7 @@ final class OpenDb {
                 LOG.debug("cannot persist the store's options: {}", e.getMessage());
             }
         }
-        if (paused) {
-            rocks.resumeAllCompactions();
-        }
+        rocks.resumeAllCompactions();
     }
 
     /** Frees all; nothing may be in native code. */

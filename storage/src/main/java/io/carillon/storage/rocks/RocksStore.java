@@ -406,6 +406,25 @@ public final class RocksStore implements Store {
                 });
     }
 
+    /** Counts the compactions and flushes that failed or were rejected. */
+    long backgroundErrors() {
+        return maintain(open -> open.rocks().getLongProperty("rocksdb.background-errors"));
+    }
+
+    /**
+     * After a compaction has filled the disk, RocksDB rejects those whose input does not fit, even
+     * if they would only delete it. That ends within seconds once the latest compaction fits, so
+     * this runs a tiny one.
+     */
+    void unblockCompactions() {
+        maintain(
+                open -> {
+                    open.touch(tuning);
+                    open.rocks().compactRange(open.handles().getFirst(), null, null, compaction);
+                    return true;
+                });
+    }
+
     /** Reads a whole table file, and throws if a checksum is wrong. Blocks. */
     void verify(Path table) {
         try (Options options = new Options();

@@ -173,11 +173,12 @@ final class Tuning implements AutoCloseable {
                 .setKeepLogFileNum(LOG_FILES_MAX)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
-        if (settings.diskBytesMax() > 0) {
-            SstFileManager files = owned(new SstFileManager(Env.getDefault()));
-            files.setMaxAllowedSpaceUsage(settings.diskBytesMax());
-            db.setSstFileManager(files);
-        }
+        SstFileManager files = owned(new SstFileManager(Env.getDefault()));
+        files.setMaxAllowedSpaceUsage(settings.diskBytesMax());
+        // With 0, even a tiny compaction needs a write buffer of free space once the disk has been
+        // full.
+        files.setCompactionBufferSize(1);
+        db.setSstFileManager(files);
     }
 
     private void configureSpace(RocksSettings settings) {
