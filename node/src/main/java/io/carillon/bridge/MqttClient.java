@@ -244,7 +244,8 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         ByteBuf out = unsent;
         unsent = null;
         if (out != null && context != null && !closed) {
-            if (encrypted && context.pipeline().get(SslHandler.class) instanceof SslHandler tls) {
+            SslHandler tls = encrypted ? context.pipeline().get(SslHandler.class) : null;
+            if (tls != null) {
                 tls.setWrapDataSize(window.recordBytes());
             }
             var _ = context.writeAndFlush(out, context.voidPromise());
