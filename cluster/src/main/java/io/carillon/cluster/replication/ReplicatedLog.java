@@ -65,4 +65,9 @@ public interface ReplicatedLog<R> {
      * blocks.
      */
     boolean full();
+
+    /** Whether another node could lead the shard. On the shard's loop. */
+    default boolean hasOtherReplicas(ShardId shard) {
+        return false;
+    }
 }

@@ -282,6 +282,14 @@ public final class Journal {
         stop();
     }
 
+    /** Discards the open record and leaves the shard to another replica, if there is one. */
+    public void resign(String reason) {
+        if (leads() && log.hasOtherReplicas(shard)) {
+            log.resign(shard, reason);
+            lose();
+        }
+    }
+
     /** No records are taken for a while, and another node may lead then. What was taken goes on. */
     public void pause() {
         commitPiggybacked();

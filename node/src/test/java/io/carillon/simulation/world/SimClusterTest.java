@@ -23,6 +23,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.Spaces;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -281,6 +282,35 @@ class SimClusterTest {
             world.pass(150);
         }
         assertTrue(node.isReady(), node::obstacle);
+    }
+
+    @Test
+    void aMessageThatMeetsCorruptionIsStoredOnceByTheNextLeader() {
+        List<SimNode> nodes = three();
+        SimNode corrupt = nodes.get((cluster.leaderOf(0) + 1) % 3);
+        SimNode healthy = nodes.get(cluster.leaderOf(0));
+        Probe publisher = new Probe(healthy, "c", null);
+        publisher.retain("t");
+        for (String id : List.of("a", "b")) {
+            Probe subscriber = new Probe(healthy, id, null);
+            subscriber.request(Subscribe.of(1, "t", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            await(() -> !subscriber.packets.isEmpty());
+            subscriber.send(new Puback(((Publish) subscriber.packets.remove()).packetId()));
+            world.pass(500);
+            subscriber.socket.close();
+        }
+        world.pass(500);
+        cluster.transfer(0, corrupt);
+        world.pass(500);
+        corrupt.disk().corruptLastRow(Spaces.QUEUE_STATES);
+
+        assertEquals(ReasonCode.SUCCESS, publisher.retain("t"));
+        assertFalse(corrupt.leads(0));
+        for (String id : List.of("a", "b")) {
+            Probe subscriber = new Probe(healthy, id, null);
+            world.pass(500);
+            assertEquals(1, subscriber.packets.size());
+        }
     }
 
     @Test

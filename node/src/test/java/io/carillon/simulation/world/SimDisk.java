@@ -96,6 +96,13 @@ public final class SimDisk {
         world.log(node + " has corrupt rows in " + space.name());
     }
 
+    /** Makes the last row of a space unreadable; only a read notices. */
+    void corruptLastRow(Space space) {
+        byte[] key = data.keys(space).getLast();
+        corrupt.put(new RowKey(space, ByteBuffer.wrap(key)), data.get(space, key));
+        detectedAt = Long.MAX_VALUE;
+    }
+
     /** The scrubber finds corruption that no read meets. */
     void corruptUnreadBlock() {
         corrupt.put(new RowKey(Core.spaces().getFirst(), ByteBuffer.allocate(0)), new byte[0]);

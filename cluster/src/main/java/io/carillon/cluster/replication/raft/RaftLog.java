@@ -235,6 +235,11 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     @Override
+    public boolean hasOtherReplicas(ShardId shard) {
+        return held.get(shard).current().generation().voters().size() > 1;
+    }
+
+    @Override
     public void resign(ShardId shard, String reason) {
         held.get(shard).current().resignSoon(reason);
     }
