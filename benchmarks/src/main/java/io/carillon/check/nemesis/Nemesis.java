@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
  */
 public final class Nemesis {
     private static final int SCENARIO_GAP_MILLIS = 5_000;
+    private static final int WARM_UP_MILLIS = 30_000;
 
     private final FaultInjector injector;
     private final Schedule schedule;
@@ -74,7 +75,7 @@ public final class Nemesis {
         for (ScheduledFault fault :
                 List.of(
                         new ScheduledFault(
-                                SCENARIO_GAP_MILLIS,
+                                WARM_UP_MILLIS,
                                 FaultKind.DISK_FILLED,
                                 new Fault.FullDisks(List.of(0), fullMillis)),
                         new ScheduledFault(
