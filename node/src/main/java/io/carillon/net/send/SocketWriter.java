@@ -10,7 +10,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.uring.IoUringChannelOption;
+import io.netty.channel.uring.IoUringSocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -166,12 +170,13 @@ final class SocketWriter {
             return;
         }
         unsentBytesMax = bytes;
-        // By name, because the embedded broker lacks the classes of the native transports.
-        String transport = channel.getClass().getSimpleName();
+        if (!(channel instanceof SocketChannel) || channel instanceof NioSocketChannel) {
+            return; // the embedded broker lacks the classes of the native transports
+        }
         try {
-            if (transport.equals("EpollSocketChannel")) {
+            if (channel instanceof EpollSocketChannel) {
                 channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, (long) bytes);
-            } else if (transport.equals("IoUringSocketChannel")) {
+            } else if (channel instanceof IoUringSocketChannel) {
                 channel.config().setOption(IoUringChannelOption.TCP_NOTSENT_LOWAT, (long) bytes);
             }
         } catch (ChannelException _) {
