@@ -33,9 +33,13 @@ final class TicketKeys {
         try {
             Mac mac = Mac.getInstance(HMAC);
             mac.init(new SecretKeySpec(material.server().key().getEncoded(), HMAC));
-            mac.update(
-                    ("session tickets " + config.clientAuth().name())
-                            .getBytes(StandardCharsets.US_ASCII));
+            String label =
+                    switch (config.clientAuth()) {
+                        case NONE -> "session tickets without certificates";
+                        case OPTIONAL -> "session tickets with optional certificates";
+                        case REQUIRED -> "session tickets with required certificates";
+                    };
+            mac.update(label.getBytes(StandardCharsets.US_ASCII));
             for (X509Certificate each : material.server().chain()) {
                 mac.update(each.getEncoded());
             }
