@@ -96,6 +96,8 @@ class InterestTest extends ThreeNodes {
                             IllegalStateException.class,
                             () -> a.interest.speakFor(a.owner, new Epoch(9, 9)));
                 });
-        assertThrows(IllegalArgumentException.class, () -> Attributes.of(new byte[2_000]));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Attributes.of(new byte[Attributes.BYTES_MAX + 1]));
     }
 }
