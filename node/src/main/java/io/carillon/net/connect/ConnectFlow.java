@@ -321,6 +321,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     public void attached(Attached attached) {
         NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
         Accepted verdict = Objects.requireNonNull(accepted);
+        if (!connection.channel().isOpen()) { // its inactive event may still be queued
+            connection.lost("the client closed the connection");
+        }
         if (connection.isClosed()) {
             // The client never heard of it: its will is not published.
             broker.sessions()
@@ -360,6 +363,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         Refused meanwhile = broker.access().whyExpelled(client.identity());
         if (meanwhile != null) {
             connection.expel(meanwhile.reason(), meanwhile.cause());
+        } else if (agreed.connect().will() != null) {
+            connection.out().flush(); // the will counts from now, so no close may overtake CONNACK
         }
     }
 
