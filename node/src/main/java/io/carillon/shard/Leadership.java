@@ -38,6 +38,7 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.stream.ShardStreams;
 import io.carillon.shard.work.WorkQueues;
+import io.carillon.storage.StorageException;
 import io.carillon.stream.client.StreamClient;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
@@ -319,7 +320,7 @@ final class Leadership {
         try {
             attachments.attach(request, liveness);
         } catch (RuntimeException e) {
-            logUnexpected(e);
+            commandFailed(e);
             ReasonCode reason =
                     isLost() ? ReasonCode.USE_ANOTHER_SERVER : ReasonCode.SERVER_UNAVAILABLE;
             request.channel().refused(reason, ShardStopped.reasonForClient(e));
@@ -338,7 +339,7 @@ final class Leadership {
         try {
             attachments.reattach(request);
         } catch (RuntimeException e) {
-            logUnexpected(e);
+            commandFailed(e);
             request.channel()
                     .close(
                             ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
@@ -405,7 +406,7 @@ final class Leadership {
                 journal.whenPiggybackedDurable(() -> receipt.done(STORED), () -> fail(receipt));
             }
         } catch (RuntimeException e) {
-            logUnexpected(e);
+            commandFailed(e);
             LOG.warn("client {} left while its shard is stopped: {}", clientId, e.getMessage());
             fail(receipt);
         }
@@ -440,8 +441,8 @@ final class Leadership {
         try {
             command.accept(client, argument);
         } catch (RuntimeException e) {
-            logUnexpected(e);
-            if (!(e instanceof ShardStopped && isLost())) {
+            commandFailed(e);
+            if (!((e instanceof ShardStopped || e instanceof StorageException) && isLost())) {
                 if (client.session != null) {
                     client.session.inbound().abort();
                 }
@@ -476,9 +477,10 @@ final class Leadership {
     }
 
     /** Whatever fails is told to its sender; what should not have failed is told to people too. */
-    private void logUnexpected(RuntimeException e) {
+    private void commandFailed(RuntimeException e) {
         if (!(e instanceof ShardStopped)) {
             LOG.error("a command on shard {} failed", context.number(), e);
+            journal.resignIfCorrupt(e);
         }
     }
 

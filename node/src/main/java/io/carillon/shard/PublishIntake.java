@@ -211,10 +211,7 @@ final class PublishIntake {
             if (!(e instanceof ShardStopped)) {
                 LOG.error("shard {} failed to store a message", shard.number(), e);
             }
-            if (e instanceof StorageException storage && storage.isCorruption()) {
-                // Some queues may have the message already, and would get its retry too.
-                shard.journal().resign("its data is corrupt");
-            }
+            shard.journal().resignIfCorrupt(e);
             deduplication.forget();
             arrival.done(shard.journal().failure());
         }

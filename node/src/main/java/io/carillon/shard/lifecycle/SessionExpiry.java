@@ -91,6 +91,7 @@ final class SessionExpiry {
         try {
             tend(client);
         } catch (StorageException e) {
+            shard.journal().resignIfCorrupt(e);
             deadlines.set(client.id, now + AGAIN_MILLIS);
             throw e;
         }

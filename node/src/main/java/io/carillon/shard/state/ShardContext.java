@@ -24,6 +24,7 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.StateReader;
 import io.carillon.shard.store.StoredQueues;
+import io.carillon.storage.StorageException;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.Map;
@@ -172,6 +173,9 @@ public record ShardContext(
         if (journal.leads()) {
             try {
                 task.run();
+            } catch (StorageException e) {
+                journal.resignIfCorrupt(e);
+                throw e;
             } catch (ShardStopped e) {
                 LOG.info(
                         "shard {}: deferring a write to the next leader: {}",

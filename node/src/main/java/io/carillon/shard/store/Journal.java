@@ -10,6 +10,7 @@ import io.carillon.loop.Loop;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.storage.StorageException;
 import io.carillon.timing.Durations;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -282,10 +283,16 @@ public final class Journal {
         stop();
     }
 
-    /** Discards the open record and leaves the shard to another replica, if there is one. */
-    public void resign(String reason) {
-        if (leads() && log.hasOtherReplicas(shard)) {
-            log.resign(shard, reason);
+    /**
+     * A step that met corrupt data is half done, so this discards the open record and leaves the
+     * shard to another replica, if there is one.
+     */
+    public void resignIfCorrupt(RuntimeException failure) {
+        if (failure instanceof StorageException storage
+                && storage.isCorruption()
+                && leads()
+                && log.hasOtherReplicas(shard)) {
+            log.resign(shard, "its data is corrupt");
             lose();
         }
     }

@@ -22,10 +22,13 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Cursor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -311,6 +314,86 @@ class SimClusterTest {
             world.pass(500);
             assertEquals(1, subscriber.packets.size());
         }
+    }
+
+    @Test
+    void anAcknowledgementThatMeetsCorruptionIsRepeatedAtTheNextLeader() {
+        List<SimNode> nodes = three();
+        SimNode corrupt = nodes.get((cluster.leaderOf(0) + 1) % 3);
+        SimNode healthy = nodes.get(cluster.leaderOf(0));
+        List<Probe> readers = List.of(new Probe(healthy, "a", null), new Probe(healthy, "b", null));
+        readers.forEach(
+                each ->
+                        each.request(
+                                Subscribe.of(1, "t", SubscriptionOptions.of(QoS.AT_LEAST_ONCE))));
+        new Probe(healthy, "c", null)
+                .request(
+                        new Publish(
+                                Message.of(Topic.of("t"), new byte[2_000]),
+                                QoS.AT_LEAST_ONCE,
+                                false,
+                                false,
+                                1));
+        cluster.transfer(0, corrupt);
+        world.pass(1_000);
+        corrupt.disk().corruptLastRow(Spaces.REFERENCES);
+
+        readers.forEach(
+                each -> each.send(new Puback(((Publish) each.packets.remove()).packetId())));
+        world.pass(5_000);
+
+        assertFalse(corrupt.leads(0));
+        assertTrue(readers.stream().noneMatch(each -> each.closed));
+        try (Cursor rows =
+                healthy.core().store().cursor(Spaces.MESSAGES, new byte[] {0}, new byte[] {-1})) {
+            assertFalse(rows.seek(new byte[] {0}));
+        }
+    }
+
+    @Test
+    void aClientThatClosesJustBeforeItsConnackHasNoWill() {
+        SimNode node = three().getFirst();
+        Probe witness = new Probe(node, "witness", null);
+        witness.request(Subscribe.of(1, "will", SubscriptionOptions.of(QoS.AT_MOST_ONCE)));
+        List<byte[]> connacks = new ArrayList<>();
+        SimSocket.Listener listener =
+                new SimSocket.Listener() {
+                    @Override
+                    public void written(byte[] bytes) {
+                        connacks.add(bytes);
+                    }
+
+                    @Override
+                    public void received(byte[] bytes) {}
+
+                    @Override
+                    public void closed() {}
+                };
+        Will will =
+                new Will(Message.of(Topic.of("will"), new byte[0]), QoS.AT_MOST_ONCE, false, 0, 60);
+        ClientCodec codec = new ClientCodec(MqttVersion.V5, world.clock());
+
+        for (int i = 0; i < 400; i++) {
+            SimSocket socket = node.connect(listener);
+            socket.send(
+                    codec.encode(
+                            new Connect(
+                                    MqttVersion.V5,
+                                    "c" + i,
+                                    true,
+                                    30,
+                                    will,
+                                    null,
+                                    null,
+                                    ConnectProperties.DEFAULT)));
+            world.pass(i % 12);
+            socket.close();
+            world.pass(20);
+        }
+        world.pass(2_000);
+
+        assertFalse(connacks.isEmpty());
+        assertEquals(connacks.size(), witness.packets.size());
     }
 
     @Test

@@ -366,6 +366,11 @@ public final class GroupNode {
         return leader == null ? 0 : leader.getFollowerState(member).matchIndex();
     }
 
+    /** Lets the followers time out and stand for election before this replica does. */
+    public void yieldElection() {
+        electionTimer.leave(backoffFactor() + 1);
+    }
+
     /** Ceases to lead, without asking who could go on. */
     public void stepDown() {
         if (leads()) {

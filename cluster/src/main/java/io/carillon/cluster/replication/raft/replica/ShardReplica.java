@@ -308,6 +308,9 @@ public final class ShardReplica<R> {
     private void resign(String reason) {
         if (!stopped) {
             touched();
+            if (generation.voters().size() > 1) {
+                parts.node().yieldElection();
+            }
             parts.leadership().resign(reason);
         }
     }
