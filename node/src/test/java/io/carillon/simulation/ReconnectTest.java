@@ -14,6 +14,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscribe;
@@ -249,6 +250,22 @@ class ReconnectTest {
 
         assertTrue(monitor.socket.isOpenAtServer());
         assertEquals(List.of(), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPersistentSensorsQos2MessageIsPublishedIfItCannotBeRetransmitted(boolean released) {
+        start(false, 1);
+        connected(leader);
+        Pubrel release = new Pubrel(released ? 1 : 2);
+        sendLate(
+                connect(ID, false),
+                publish("reading", QoS.EXACTLY_ONCE),
+                release,
+                release,
+                DISCONNECT);
+        bed.step(2_000);
+        assertEquals(released ? List.of("reading") : List.of(), monitor.topics());
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.backpressure.ReceiveQuota;
@@ -18,6 +20,8 @@ import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Stage;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.subscribe.TransientLink;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,11 @@ final class SessionlessStage implements Stage {
     private final Identity identity;
     private final PublishFlow publish;
     private final boolean disconnects;
+
+    /**
+     * QoS 2 messages until their PUBREL, which rules out a retransmission. Bounded by the input.
+     */
+    private final Map<Integer, Publish> unreleased = new HashMap<>();
 
     SessionlessStage(
             ClientConnection connection,
@@ -73,15 +82,33 @@ final class SessionlessStage implements Stage {
         publish.releaseHeld();
         if (packet instanceof Disconnect) {
             connection.closeSilently("the client disconnected");
-        } else if (packet instanceof Publish message && !isLeftToSession(message)) {
-            if (broker.access().isReplicated() && !broker.access().isCurrent(identity)) {
-                new AccessWait(connection, broker, identity).hold(packet);
-            } else if (broker.access().whyExpelled(identity) instanceof Refused refused) {
-                connection.expel(refused.reason(), refused.cause());
-            } else {
-                publish.publish(message);
+        } else if (packet instanceof Publish message) {
+            if (!isLeftToSession(message)) {
+                publish(message, packet);
+            } else if (message.qos() == QoS.EXACTLY_ONCE && !message.dup()) {
+                unreleased.put(message.packetId(), message);
+            }
+        } else if (packet instanceof Pubrel release) {
+            Publish message = unreleased.get(release.packetId());
+            if (message != null && publish(message, packet)) {
+                unreleased.remove(release.packetId());
             }
         }
+    }
+
+    /** Returns false if the received packet will be handled again later. */
+    private boolean publish(Publish message, Packet received) {
+        if (broker.access().isReplicated() && !broker.access().isCurrent(identity)) {
+            new AccessWait(connection, broker, identity).hold(received);
+            return false;
+        }
+        Refused refused = broker.access().whyExpelled(identity);
+        if (refused != null) {
+            connection.expel(refused.reason(), refused.cause());
+        } else {
+            publish.publish(message);
+        }
+        return true;
     }
 
     /**
