@@ -20,6 +20,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Unsuback;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
@@ -145,6 +148,33 @@ class SlowLinkTest {
         device.assertReceived(64);
     }
 
+    @Test
+    void aSmallMessageDoesNotWaitWhileALargeOneIsProcessed() {
+        start(Map.of());
+        Device device = new Device(true, 60).subscribe();
+        device.acknowledges = false;
+        backend.publish(QoS.AT_LEAST_ONCE, 10_000, 1);
+        world.pass(100);
+        backend.publish(QoS.AT_LEAST_ONCE, 2_000, 1);
+        world.pass(100);
+        assertEquals(2, device.numbers.size());
+        backend.publish(QoS.AT_LEAST_ONCE, 2_000, 1);
+        world.pass(100);
+        assertEquals(2, device.numbers.size(), "the window still applies");
+    }
+
+    @Test
+    void aClientThatStopsAcknowledgingCanUnsubscribe() {
+        start(Map.of());
+        Device device = new Device(true, 60).subscribe();
+        device.acknowledges = false;
+        backend.publish(QoS.AT_LEAST_ONCE, 10_000, 3);
+        world.pass(100);
+        device.send(new Unsubscribe(2, List.of("t"), UserProperties.NONE));
+        assertTrue(world.passUntil(4_000, () -> device.unsubscribed));
+        device.assertReceived(3);
+    }
+
     /** The node's queues may take 16 MiB, 4 MiB for each loop. */
     @ParameterizedTest
     @CsvSource({"1, 70, true", "8, 18, true", "1, 100, false"})
@@ -186,6 +216,7 @@ class SlowLinkTest {
         final ClientCodec codec = new ClientCodec(MqttVersion.V3_1_1, world.clock());
         final List<Integer> numbers = new ArrayList<>();
         boolean acknowledges = true;
+        boolean unsubscribed;
         int pings;
 
         Device(boolean clean, int keepAlive) {
@@ -245,6 +276,7 @@ class SlowLinkTest {
                 case Pubrec pubrec -> send(new Pubrel(pubrec.packetId()));
                 case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
                 case Pingresp _ -> pings++;
+                case Unsuback _ -> unsubscribed = true;
                 default -> {}
             }
         }

@@ -71,6 +71,11 @@ final class ByteWindow {
         return flightBytes < limitBytes || suspended;
     }
 
+    /** A few bytes may follow one large message: the client may need them to process it. */
+    boolean hasRoomBehindOldest(long bytes) {
+        return oldest != null && flightBytes - oldest.bytes + bytes <= initialBytes / 4;
+    }
+
     /** A client can't acknowledge a message before it has the whole TLS record. */
     boolean needsSmallBatches() {
         return tls
@@ -137,6 +142,16 @@ final class ByteWindow {
         long targetNanos = Math.min(unqueuedNanos * 3 / 2 + QUEUEING_NANOS, latencyNanosMax);
         long wanted = Math.min((long) (bytesPerNano * targetNanos), GROWTH_MAX * sent.flightBytes);
         limitBytes = Math.max(limitBytes, wanted);
+    }
+
+    /**
+     * A client that has unsubscribed may acknowledge nothing more, and still await its UNSUBACK.
+     */
+    void suspendIfSilentForRoundTrip(long nowNanos) {
+        if (!hasRoom()
+                && nowNanos - silentSinceNanos >= SlowestLink.ROUND_TRIP_NANOS + QUEUEING_NANOS) {
+            suspended = true;
+        }
     }
 
     /**

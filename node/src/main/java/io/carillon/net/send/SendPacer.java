@@ -4,6 +4,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.codec.PacketEncoder;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.Timeouts;
 import io.netty.buffer.ByteBuf;
@@ -42,6 +43,7 @@ public final class SendPacer extends Timeouts.Entry {
     private long batchNanos;
 
     private boolean inBatch;
+    private boolean holdsUnsuback;
     private boolean full;
     private boolean ticking;
     private boolean closed;
@@ -89,6 +91,7 @@ public final class SendPacer extends Timeouts.Entry {
 
     /** Returns the packet's size, or 0 if the encoder rejects it. */
     public int hold(Packet packet, PacketEncoder encoder) {
+        holdsUnsuback |= packet instanceof Unsuback;
         int size = backlog.add(packet, encoder, context.alloc());
         account();
         return size;
@@ -126,7 +129,11 @@ public final class SendPacer extends Timeouts.Entry {
 
     private boolean canDrain() {
         Backlog.Chunk next = backlog.peek();
-        return next != null && hasRoom(next.awaitsAcknowledgement);
+        return next != null && hasRoom(next.awaitsAcknowledgement && !isBacklogSmall());
+    }
+
+    private boolean isBacklogSmall() {
+        return window != null && window.hasRoomBehindOldest(backlog.bytes());
     }
 
     /** Sends one batch of the backlog; false if there is none, or the link has no room. */
@@ -147,6 +154,7 @@ public final class SendPacer extends Timeouts.Entry {
 
     private ByteBuf removeChunk() {
         Backlog.Chunk chunk = backlog.remove();
+        holdsUnsuback &= backlog.responseBytes() > 0;
         if (window != null && chunk.awaitsAcknowledgement) {
             window.sent(chunk.bytes.readableBytes(), batchNanos());
         }
@@ -230,6 +238,9 @@ public final class SendPacer extends Timeouts.Entry {
         }
         if (window != null && !socket.isBlocked() && !backlog.isEmpty()) {
             window.suspendIfSilent(nowNanos);
+            if (holdsUnsuback) {
+                window.suspendIfSilentForRoundTrip(nowNanos);
+            }
         }
         flushLater.run();
     }
