@@ -171,7 +171,8 @@ public final class ReadAccess {
             TopicScope scope = current.readable(filter.pattern());
             if (estimate || storeAll || !history.endsWith(scope)) {
                 changed |= !history.isUnrestricted() || !scope.isAll();
-                save(filter.text(), then(history, scope));
+                ReadHistory next = then(history, scope);
+                save(filter.text(), storeAll ? next.coveringBacklog() : next);
             }
         }
         if (changed) {
@@ -181,7 +182,7 @@ public final class ReadAccess {
 
     /**
      * While histories cannot be stored, a restart hides a revocation. So the estimate then spares a
-     * backlog of which no connection has denied anything.
+     * backlog of which no connection has denied anything, until the upgrade is finalized.
      */
     private long estimatedFromSeq() {
         return isStored() || session.outbox().size().withheld() > 0

@@ -94,6 +94,16 @@ record ReadHistory(String pattern, List<Period> periods) {
         return new ReadHistory(pattern, List.copyOf(next));
     }
 
+    /** Extends it to earlier entries, which stay only if some period allows their topic. */
+    ReadHistory coveringBacklog() {
+        if (periods.getFirst().fromSeq == 0) {
+            return this;
+        }
+        List<Period> all = new ArrayList<>(periods);
+        all.set(0, new Period(TopicScope.union(periods.stream().map(Period::scopeOrAll)), 0, 0));
+        return new ReadHistory(pattern, List.copyOf(all));
+    }
+
     /** The position from which messages of a topic are kept, or {@link #NEVER}. */
     long keptFrom(Topic topic, long nowMillis, long withholdMillis) {
         long fromSeq = NEVER;

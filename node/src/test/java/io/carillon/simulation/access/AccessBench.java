@@ -136,6 +136,10 @@ final class AccessBench {
         apply(call);
     }
 
+    void finalizeUpgrade() {
+        apply(nodes.operator().finalizeUpgrade());
+    }
+
     void declareWorkQueue(String filter) {
         apply(nodes.operator().define(ConnectorKind.WORK_QUEUE, "g", Map.of("filter", filter)));
     }

@@ -93,6 +93,27 @@ final class LostAccessTest {
     }
 
     @Test
+    void finalizingDropsOnlyTheBacklogWithoutAKnownPermission() throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory, false, Map.of(LOADED, 1000, "node.initialFeatureLevel", 3));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, "t/#").disconnect();
+        List<Integer> owed = bench.publish(3, "t/ann", "t/unknown");
+        owed.addAll(bench.publish(3, "t/restored"));
+        // Like 0.2.0, this leaves a backlog without a record of past permissions.
+        bench.allow("ann");
+        bench.crashLeaderOf("ann");
+        bench.run(5_000);
+        bench.allow("ann", "t/restored");
+
+        bench.finalizeUpgrade();
+        bench.allow("ann", "t/#");
+
+        assertEquals(owed, ann.connect().got);
+    }
+
+    @Test
     void deniedMessagesDoNotOverflowACleanSession() throws IOException {
         AccessBench bench =
                 new AccessBench(
