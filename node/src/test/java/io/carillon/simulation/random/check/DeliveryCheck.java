@@ -80,7 +80,7 @@ public final class DeliveryCheck {
                     && run.clockErrorMillis == 0
                     && run.timeline.afterCalm(
                                     message.routedBy() + 1_000L * message.expirySeconds, 1_500)
-                            < delivery.at) {
+                            < delivery.at - delivery.busyMillis) {
                 findings.report(Check.TIMING, receiver, "got", message, "after its expiry");
             }
         }

@@ -307,12 +307,16 @@ public final class Client {
                 "as",
                 packetId,
                 publish.dup() ? "DUP" : "");
+        if (options.processingMillis == 0 || run.now() > from.busyUntil + 10) {
+            from.busySince = run.now();
+        }
         if (!isRepeat) {
             if (message != null) {
                 Delivery delivery =
                         new Delivery(
                                 message, publish.qos(), publish.retain(), from.number, run.now());
                 delivery.prompt = !publish.dup() && !from.impaired;
+                delivery.busyMillis = run.now() - from.busySince;
                 session.inbox.add(delivery);
                 session.byPacketId.put(packetId, delivery);
             }

@@ -77,6 +77,7 @@ public final class Connection implements SimSocket.Listener {
     final Queue<Long> pingedAt = new ArrayDeque<>();
     long heardAt;
     long busyUntil;
+    long busySince;
     final Set<Integer> unacknowledged = new HashSet<>();
 
     private final RunContext run;

@@ -16,6 +16,12 @@ public final class Delivery {
     /** Whether the broker sent it for the first time, over a fast link. */
     public boolean prompt;
 
+    /**
+     * How long the receiver had been processing earlier messages, behind which this one may have
+     * waited in flight.
+     */
+    public long busyMillis;
+
     public Delivery(Published message, QoS qos, boolean retained, int connection, long at) {
         this.message = message;
         this.qos = qos;
