@@ -252,6 +252,17 @@ class ReconnectTest {
         assertEquals(List.of(), monitor.topics());
     }
 
+    @Test
+    void aDisconnectThatDropsAWillIsCommittedAtOnce() {
+        start(true, 1);
+        Device device = connected(follower);
+        long entries = total(LogStats::committedEntries);
+        device.send(DISCONNECT);
+        bed.step(50);
+
+        assertTrue(total(LogStats::committedEntries) > entries);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPersistentSensorsQos2MessageIsPublishedIfItCannotBeRetransmitted(boolean released) {
@@ -269,7 +280,7 @@ class ReconnectTest {
     }
 
     @Test
-    void mostDisconnectsNeedNoEntryOfTheirOwn() {
+    void mostDisconnectsWithoutAWillNeedNoEntryOfTheirOwn() {
         start(true, 16);
         int devices = 200;
         long entries = total(LogStats::committedEntries);
@@ -279,7 +290,15 @@ class ReconnectTest {
                 fleet.add(
                         new Device(
                                 i % 3,
-                                connect("d" + i, false),
+                                new Connect(
+                                        MqttVersion.V5,
+                                        "d" + i,
+                                        false,
+                                        0,
+                                        null,
+                                        null,
+                                        null,
+                                        ConnectProperties.expiringAfter(3_600)),
                                 publish("status/" + i, QoS.AT_LEAST_ONCE)));
             }
             if (i >= 8) {

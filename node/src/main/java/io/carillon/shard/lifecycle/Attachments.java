@@ -472,13 +472,14 @@ public final class Attachments {
 
     /**
      * If this node crashes first, another one repeats the detach, or its loss only makes the
-     * session expire later.
+     * session expire later. Never with a will, which the crash of both nodes would publish.
      */
     private boolean mayStoreLazily(
             Client client, ClientChannel channel, SessionCommand.Detach end) {
-        boolean dispensable = Sessions.willBytes(client) == 0 && end.sessionExpirySeconds() < 0;
+
         return shard.settings().isClustered()
-                && (channel.isRemote() || dispensable)
+                && Sessions.willBytes(client) == 0
+                && (channel.isRemote() || end.sessionExpirySeconds() < 0)
                 && end.reason() == null // a presence event is committed anyway
                 && shard.journal().takesMore();
     }
