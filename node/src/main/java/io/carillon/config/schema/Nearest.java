@@ -19,30 +19,37 @@ public final class Nearest {
         String lower = wrong.toLowerCase(Locale.ROOT);
         String end = last(wrong);
         int distanceMax = Math.clamp(end.length() / 3, 2, 4);
+        // A row of distances follows from the two before it, so three take turns.
+        int[][] rows = new int[3][lower.length() + distanceMax + 1];
         Optional<String> nearest =
                 words.stream()
                         .filter(word -> Math.abs(word.length() - lower.length()) <= distanceMax)
-                        .filter(word -> distance(lower, word) <= distanceMax)
+                        .filter(word -> distance(lower, word, rows) <= distanceMax)
                         .min(
-                                Comparator.<String>comparingInt(word -> distance(lower, word))
+                                Comparator.<String>comparingInt(word -> distance(lower, word, rows))
                                         .thenComparing(Comparator.naturalOrder()));
         return nearest.isPresent()
                 ? nearest
-                : words.stream()
-                        .filter(word -> last(word).equalsIgnoreCase(end))
-                        .sorted()
-                        .findFirst();
+                : words.stream().filter(word -> endsIn(word, end)).sorted().findFirst();
+    }
+
+    private static boolean endsIn(String path, String segment) {
+        int start = path.lastIndexOf('.') + 1;
+        return path.length() - start == segment.length()
+                && path.regionMatches(true, start, segment, 0, segment.length());
     }
 
     private static String last(String path) {
         return path.substring(path.lastIndexOf('.') + 1);
     }
 
+    private static char lowerAt(String word, int index) {
+        return Character.toLowerCase(word.charAt(index));
+    }
+
     /** Insertions, deletions, replacements and swaps of neighbours that lead from a to b. */
-    private static int distance(String a, String word) {
-        String b = word.toLowerCase(Locale.ROOT);
-        // A row follows from the two before it, so three take turns.
-        int[][] rows = new int[3][b.length() + 1];
+    private static int distance(String a, String b, int[][] rows) {
+
         for (int i = 0; i <= a.length(); i++) {
             int[] row = rows[i % 3];
             int[] above = rows[(i + 2) % 3];
@@ -52,13 +59,13 @@ public final class Nearest {
                     row[j] = i + j;
                     continue;
                 }
-                int replaced = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                int replaced = above[j - 1] + (a.charAt(i - 1) == lowerAt(b, j - 1) ? 0 : 1);
                 int least = Math.min(replaced, 1 + Math.min(above[j], row[j - 1]));
                 boolean swapped =
                         i > 1
                                 && j > 1
-                                && a.charAt(i - 1) == b.charAt(j - 2)
-                                && a.charAt(i - 2) == b.charAt(j - 1);
+                                && a.charAt(i - 1) == lowerAt(b, j - 2)
+                                && a.charAt(i - 2) == lowerAt(b, j - 1);
                 row[j] = swapped ? Math.min(least, twoAbove[j - 2] + 1) : least;
             }
         }
