@@ -198,10 +198,11 @@ public record CarillonConfig(
                         values.get(StorageKeys.WRITE_BUFFERS)));
     }
 
-    /** Keys whose default adapts to the host, unlike the same value when it is set. */
+    /** Keys whose default adapts to the host or link, unlike the same value when it is set. */
     static final List<Key<?>> ADAPTIVE =
             List.of(
                     ClusterKeys.ZONE,
+                    MqttKeys.CONNECT_TIMEOUT,
                     MqttKeys.QUEUE_MAX_MESSAGES,
                     MqttKeys.QUEUE_MAX_BYTES,
                     MqttKeys.QUEUE_POLICY,

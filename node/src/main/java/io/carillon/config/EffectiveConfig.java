@@ -87,7 +87,9 @@ public final class EffectiveConfig {
                             Origin origin = values.origin(path);
                             String remark = origin.equals(Origin.DEFAULT) ? "" : origin.text();
                             boolean adapts =
-                                    CarillonConfig.ADAPTIVE.contains(key) && !config.isGiven(key);
+                                    (CarillonConfig.ADAPTIVE.contains(key)
+                                                    || BridgeKeys.ADAPTIVE.contains(key))
+                                            && origin.equals(Origin.DEFAULT);
                             yaml.entry(
                                     path,
                                     text,

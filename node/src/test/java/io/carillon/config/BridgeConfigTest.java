@@ -1,11 +1,13 @@
 package io.carillon.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeTopic;
 import io.carillon.config.bridge.BridgeTopic.Direction;
+import io.carillon.config.node.MqttKeys;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,14 @@ final class BridgeConfigTest {
     }
 
     /** What is printed is a configuration that gives the same. */
+    @Test
+    void aLinkTimeoutThatIsSetToItsDefaultCountsAsConfigured() throws ConfigException {
+        assertTrue(Configs.read("mqtt: {connectTimeout: 10s}").isGiven(MqttKeys.CONNECT_TIMEOUT));
+        assertFalse(
+                Configs.read(Configs.effective(GOOD, Map.of()).toYaml())
+                        .isGiven(MqttKeys.CONNECT_TIMEOUT));
+    }
+
     @Test
     void printsAsItReads() throws ConfigException {
         String printed = Configs.effective(GOOD, Map.of()).toYaml();

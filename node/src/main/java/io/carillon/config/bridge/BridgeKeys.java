@@ -122,6 +122,10 @@ public final class BridgeKeys {
                     "1m",
                     "Maximum reconnect backoff, starting at one second. Unless set, an unreachable broker is retried every second");
 
+    /** Keys whose default adapts, unlike the same value when it is set. */
+    public static final List<Key<?>> ADAPTIVE =
+            List.of(INFLIGHT_MAX, QUEUE_MESSAGES_MAX, QUEUE_BYTES_MAX, RETRY_MAX);
+
     static final Key<String> STATE_TOPIC =
             KEYS.optional(
                     "bridges.*.stateTopic",
