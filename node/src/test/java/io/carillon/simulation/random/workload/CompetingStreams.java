@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.workload;
 
 import io.carillon.admin.stream.StreamSize;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.DeliveryCheck;
@@ -106,7 +107,13 @@ public final class CompetingStreams implements Workload {
                                                 && !inbox.has(each))
                         .count();
         long stored = writers.keySet().stream().mapToLong(name -> size(name).bytes()).sum();
-        if (stored > budgetBytes) {
+        // Each volume has the budget, and a large cluster has more volumes than replicas.
+        List<SimNode> volumes = run.nodes.stream().filter(SimNode::isUp).toList();
+        long replicas =
+                Math.min(
+                        volumes.size(),
+                        volumes.getFirst().core().config().get(ClusterKeys.REPLICAS));
+        if (stored * replicas > (long) budgetBytes * volumes.size()) {
             findings.report(
                     Check.P8_BOUNDS, "streams hold", stored, "bytes of a budget of", budgetBytes);
         }
