@@ -472,7 +472,9 @@ final class Leadership {
         return streams;
     }
 
+    /** For readers. Messages that waited for disk space were routed before these subscribed. */
     RetainedStore retained() {
+        intake.release();
         return retaining;
     }
 

@@ -132,7 +132,7 @@ final class PublishIntake {
         }
     }
 
-    /** The log takes no more: responds to all that wait for room. */
+    /** Stores the waiting messages if there is room, or responds to them if the log has closed. */
     void release() {
         deferred.run();
     }
