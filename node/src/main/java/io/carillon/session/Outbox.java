@@ -247,9 +247,10 @@ public final class Outbox {
         return settledEver < doneEver;
     }
 
-    /** Around withheld messages, sending can wait for the commit of a packet identifier. */
+    /** Sending can wait for the commit of a drop, or of a withheld message's packet identifier. */
     public boolean needsPromptCommit() {
-        return withholds && (withheld() != null || unsent() > 0);
+        return (withholds && (withheld() != null || unsent() > 0))
+                || (sender != null && sender.awaitsDrops());
     }
 
     boolean isSettled(long done) {
@@ -279,6 +280,9 @@ public final class Outbox {
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
         sender = new OutboxSender(this, ready, Math.min(receiveMaximum, limits.inflightMax()));
+        if (droppedSeq > sentSeq) {
+            sender.dropped();
+        }
     }
 
     /** The client is gone: what was read is forgotten, it stays stored. */
@@ -473,6 +477,9 @@ public final class Outbox {
     void removeOldest(Queued oldest, QueueExit exit, Effects effects) {
         droppedSeq = oldest.seq() + 1;
         leave(oldest.seq(), oldest.bytes(), exit, effects);
+        if (sender != null) {
+            sender.dropped();
+        }
     }
 
     void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {

@@ -32,6 +32,7 @@ public final class OutboxSender {
     private long inflightBytes;
     private long inflightBytesMax = Long.MAX_VALUE;
     private @Nullable GrowingWindow growing;
+    private @Nullable DropBarrier drops;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
@@ -121,6 +122,18 @@ public final class OutboxSender {
         return queue.isSettled(releasedAt);
     }
 
+    /** The queue has dropped unsent messages, perhaps not durably yet. */
+    void dropped() {
+        if (drops == null) {
+            drops = new DropBarrier(queue);
+        }
+        drops.dropped();
+    }
+
+    boolean awaitsDrops() {
+        return drops != null && drops.isHolding();
+    }
+
     /** Sends nothing until {@link #rewind}. */
     public void pause() {
         paused = true;
@@ -143,11 +156,15 @@ public final class OutboxSender {
      */
     void sendQueued(long committedSeq, long nowMillis, Effects effects) {
         adaptWindow(nowMillis);
+        if (drops != null && !drops.release(effects)) {
+            return;
+        }
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
         while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
             Queued next = ready.first();
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
             if (packetId == 0
+                    || (drops != null && drops.isFull())
                     || inflight.containsKey(packetId)
                     || (next.released() && !areReleasesDurable())) {
                 return;
@@ -255,7 +272,10 @@ public final class OutboxSender {
         }
         inflight.put(packetId, Sent.of(next, again));
         inflightBytes += next.bytes();
-        effects.send(publish(next, message, again, packetId)); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
+        Publish packet = publish(next, message, again, packetId); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
+        if (drops == null || !drops.hold(packet)) {
+            effects.send(packet);
+        }
     }
 
     void acknowledge(Packet packet, Effects effects) {

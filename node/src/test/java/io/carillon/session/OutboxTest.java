@@ -254,6 +254,21 @@ class OutboxTest {
         assertEquals(4, bench.stored.size(), "nothing is dropped for what can't fit");
     }
 
+    /** After a crash, the dropped message would return and arrive behind its successor. */
+    @Test
+    void aMessageWaitsUntilTheDropOfOlderOnesIsDurableButNotForLaterDrops() {
+        bench = new SessionBench(new QueueLimits(2, 1_000, true, 1));
+        for (int i = 0; i < 3; i++) {
+            bench.offer("" + i, AT_LEAST_ONCE);
+        }
+
+        assertEquals(List.of(), bench.attach(1)); // ends with a commit
+        bench.offer("3", AT_LEAST_ONCE);
+
+        assertEquals(List.of("publish t=1 q1 #2"), bench.pump());
+        assertEquals(List.of("publish t=3 q1 #4"), bench.acknowledge(new Puback(2)));
+    }
+
     /** Whoever is not sent yet is dropped, never whoever waits to be sent again. */
     @Test
     void droppingTheOldestKeepsWhatMustBeSentAgain() {
