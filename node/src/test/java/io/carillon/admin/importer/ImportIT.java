@@ -75,9 +75,10 @@ final class ImportIT {
 
             ctl.expect("carillon/imports/", "retained", "list", RECEIPTS);
             ctl.expect("1 .all nodes support " + FeatureLevel.LATEST, "cluster", "status");
-            ctl.expect("can be raised to 3", "cluster", "finalize", "--dry-run");
+            ctl.expect(
+                    "can be raised to " + FeatureLevel.LATEST, "cluster", "finalize", "--dry-run");
             ctl.expect("is now " + FeatureLevel.LATEST, "cluster", "finalize");
-            ctl.expect("is already 3", "cluster", "finalize");
+            ctl.expect("is already " + FeatureLevel.LATEST, "cluster", "finalize");
             Awaitility.await("the receipt moves to the metadata store")
                     .atMost(RawConnection.DEADLINE)
                     .until(
