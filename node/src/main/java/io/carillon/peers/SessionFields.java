@@ -72,6 +72,10 @@ final class SessionFields {
     private static final int PROBE = 110;
     private static final int PROBED = 111;
 
+    /** Sent by position, so only append. */
+    private static final List<Liveness> LIVENESS =
+            List.of(Liveness.WAITING, Liveness.FINISHED, Liveness.GONE);
+
     private static final int RETAIN = 4;
 
     /** Beside the QoS of a subscription: an offset follows. From feature level 3 on. */
@@ -97,7 +101,8 @@ final class SessionFields {
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets, clock);
             case Detached _, SessionMessage.Paused _, SessionMessage.Probe _ -> {}
-            case SessionMessage.Probed(_, var liveness) -> out.putNumber(liveness.ordinal());
+            case SessionMessage.Probed(_, var liveness) ->
+                    out.putNumber(LIVENESS.indexOf(liveness));
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
             case AuditRequest(_, int shard) -> out.putNumber(shard);
@@ -179,8 +184,7 @@ final class SessionFields {
             case PROBE -> new SessionMessage.Probe(connection);
             case PROBED ->
                     new SessionMessage.Probed(
-                            connection,
-                            Liveness.values()[in.getInt(0, Liveness.values().length - 1)]);
+                            connection, LIVENESS.get(in.getInt(0, LIVENESS.size() - 1)));
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());

@@ -1,6 +1,6 @@
 package io.carillon.shard.api;
 
-/** The state of a client whose CONNECT is not answered yet. Nodes send each other the ordinal. */
+/** The state of a client whose CONNECT is not answered yet. */
 public enum Liveness {
     /** It waits for CONNACK. */
     WAITING,
