@@ -127,6 +127,10 @@ auth:
     #keys: https://login.example.org/keys # example
     # CA certificates (PEM) for the identity provider; defaults to the Java trust store
     #keysCa: issuer-ca.pem # example
+    # File containing a bearer token for discovery and the JWKS URL, as Kubernetes requires
+    #keysTokenFile: issuer-token # example
+    # Forward proxy for all requests to the identity provider
+    #proxy: http://proxy.example.org:3128 # example
     # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
     # Report ready even before the issuer's keys are loaded or introspection responds, while tokens are rejected
@@ -141,6 +145,8 @@ auth:
     #issuer: https://login.example.org # example
     # Accepted audiences (aud claim); a token must match at least one
     #audience: mqtt # example
+    # Further accepted values of the iss claim, for tokens that are signed with the same keys
+    #issuerAliases: https://login.example.org/v1 # example
     # Claims that a token must have, as CLAIM or CLAIM=VALUE; a value may start or end with *, and a repeated claim lists alternatives
     #requiredClaims: hd=example.org # example
     # Scopes that an access token must all have (scope or scp claim)
@@ -153,6 +159,8 @@ auth:
     #clockSkew: 30s
     # Claim that contains the user name
     #userClaim: sub
+    # Prepended to each user name, to keep this issuer's users apart from others
+    #userPrefix: partner- # example
     # Claim that restricts the token to one client ID
     #clientIdClaim: client_id # example
     # Claim that contains the user's groups; use dots for nested claims
@@ -172,6 +180,8 @@ auth:
       #clientSecretFile: client-secret # example
       # Introspection endpoint; discovered from auth.jwt.issuer unless auth.jwt.keys is set
       #url: https://login.example.org/introspect # example
+      # Also introspect signed JWTs, to reject revoked ones and to complete lightweight ones; off unless set
+      #jwts: true # example
       # Maximum concurrent introspection requests; further clients wait
       #maxCalls: 64
       # How long a response is cached, and so how long a revoked token can still log in; off disables the cache
@@ -203,6 +213,77 @@ auth:
     #groupsSeparator: space # example
     # Response fields to treat as absent, so that their restrictions are not enforced
     #ignoredFields: acl # example
+
+# Further token issuers, each with the keys of auth.jwt. Nothing is inherited.
+issuers:
+  #partner:
+    # Like auth.jwt.keys
+    #keys: https://partner.example.org/keys # example
+    # Like auth.jwt.keysCa
+    #keysCa: issuer-ca.pem # example
+    # Like auth.jwt.keysTokenFile
+    #keysTokenFile: issuer-token # example
+    # Like auth.jwt.proxy
+    #proxy: http://proxy.example.org:3128 # example
+    # Like auth.jwt.keysRefresh
+    #keysRefresh: 10m
+    # Like auth.jwt.readyWithoutKeys
+    #readyWithoutKeys: false
+    # Like auth.jwt.disconnectOnKeyWithdrawal
+    #disconnectOnKeyWithdrawal: false
+    # Like auth.jwt.secretFile
+    #secretFile: issuer-secret # example
+    # Like auth.jwt.algorithms
+    #algorithms: ES256, RS256, HS256 # example
+    # Like auth.jwt.issuer
+    #issuer: https://partner.example.org # example
+    # Like auth.jwt.audience
+    #audience: mqtt # example
+    # Like auth.jwt.issuerAliases
+    #issuerAliases: https://partner.example.org/v1 # example
+    # Like auth.jwt.requiredClaims
+    #requiredClaims: hd=example.org # example
+    # Like auth.jwt.requiredScopes
+    #requiredScopes: carillon # example
+    # Like auth.jwt.tokenTypes
+    #tokenTypes: at+jwt # example
+    # Like auth.jwt.ignoredClaims
+    #ignoredClaims: cnf # example
+    # Like auth.jwt.clockSkew
+    #clockSkew: 30s
+    # Like auth.jwt.userClaim
+    #userClaim: sub
+    # Like auth.jwt.userPrefix
+    #userPrefix: partner- # example
+    # Like auth.jwt.clientIdClaim
+    #clientIdClaim: client_id # example
+    # Like auth.jwt.groupsClaim
+    #groupsClaim: realm_access.roles # example
+    # Like auth.jwt.groupsSeparator
+    #groupsSeparator: space # example
+    # Like auth.jwt.absentGroups
+    #absentGroups: unknown
+    # Like auth.jwt.publishClaim
+    #publishClaim: mqtt.publish # example
+    # Like auth.jwt.subscribeClaim
+    #subscribeClaim: mqtt.subscribe # example
+    #introspection:
+      # Like auth.jwt.introspection.clientId
+      #clientId: carillon # example
+      # Like auth.jwt.introspection.clientSecretFile
+      #clientSecretFile: client-secret # example
+      # Like auth.jwt.introspection.url
+      #url: https://partner.example.org/introspect # example
+      # Like auth.jwt.introspection.jwts
+      #jwts: true # example
+      # Like auth.jwt.introspection.maxCalls
+      #maxCalls: 64
+      # Like auth.jwt.introspection.cache
+      #cache: 1m
+      # Like auth.jwt.introspection.outageCache
+      #outageCache: 1d
+      # Like auth.jwt.introspection.maxCacheEntries
+      #maxCacheEntries: 10000
 
 # Authorization: the access control list (ACL).
 acl:
@@ -735,6 +816,8 @@ admin:
     #issuer: https://login.example.org # example
     # CA certificates (PEM) for the provider; defaults to the Java trust store
     #ca: issuer-ca.pem # example
+    # Forward proxy for all requests to the provider
+    #proxy: http://proxy.example.org:3128 # example
     # The console's OAuth client ID
     #clientId: carillon-console # example
     # File containing the console's client secret; omit it for a public client
@@ -751,6 +834,8 @@ admin:
     #audience: carillon-admin # example
     # Also accept opaque bearer tokens, by introspection with the console's client ID and secret
     #introspection: false
+    # With introspection, also introspect bearer tokens that are signed JWTs
+    #introspectJwts: false
     # Claims that name the person in the audit log; the first one present is used
     #userClaims: preferred_username, email, sub
     # Claim that admin.oidc.roles maps to a role; use dots for nested claims
@@ -759,6 +844,8 @@ admin:
     #roles: mqtt-admins=admin, support=read # example
     # Separator of several names in one string: space, comma or none; by default, only scopes are split
     #rolesSeparator: space # example
+    # Further accepted values of the iss claim, for tokens that are signed with the same keys
+    #issuerAliases: https://login.example.org/v1 # example
     # Claims that a token must have, as CLAIM or CLAIM=VALUE; a value may start or end with *, and a repeated claim lists alternatives
     #requiredClaims: hd=example.org # example
     # Scopes that an access token must all have (scope or scp claim)

@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,7 +88,10 @@ public final class Claims {
                 : Optional.empty();
     }
 
-    /** A list of names, or one string. Only scopes are separated by spaces (RFC 6749, 3.3). */
+    /**
+     * A list of names, an object by name, or one string. Only scopes are separated by spaces (RFC
+     * 6749, 3.3).
+     */
     public Set<String> names(String name) throws AuthException {
         return names(name, Optional.empty());
     }
@@ -95,6 +99,9 @@ public final class Claims {
     /** The separator applies to a string, never to the elements of a list. */
     public Set<String> names(String name, Optional<NameSeparator> separator) throws AuthException {
         Object value = value(name);
+        if (value instanceof Map<?, ?> object) {
+            return memberNames(name, object);
+        }
         if (!(value instanceof String text)) {
             return Set.copyOf(list(name, value));
         }
@@ -176,6 +183,28 @@ public final class Claims {
                 throw rejection(flag, name + " is not verified by the provider");
             }
         }
+    }
+
+    /** Each member is a flag, or lists the organizations in which a ZITADEL role is granted. */
+    private static Set<String> memberNames(String name, Map<?, ?> object) throws AuthException {
+        Set<String> names = new HashSet<>();
+        for (Map.Entry<?, ?> member : object.entrySet()) {
+            boolean granted =
+                    switch (member.getValue()) {
+                        case Boolean flag -> flag;
+                        case Map<?, ?> details
+                                when details.values().stream().allMatch(String.class::isInstance) ->
+                                true;
+                        case null, default ->
+                                throw new AuthException(
+                                        "%s is an object, but not one of roles; did you mean %s.%s?"
+                                                .formatted(name, name, member.getKey()));
+                    };
+            if (granted) {
+                names.add(String.valueOf(member.getKey()));
+            }
+        }
+        return Set.copyOf(names);
     }
 
     private static List<String> list(String name, @Nullable Object value) throws AuthException {

@@ -6,6 +6,7 @@ import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
 import io.carillon.config.auth.IntrospectionConfig;
+import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
@@ -105,6 +106,7 @@ public record CarillonConfig(
                                     JwtKeys.KEYS,
                                     IntrospectionConfig.KEYS,
                                     WebhookConfig.KEYS),
+                            IssuerKeys.SECTION,
                             Section.of(
                                     "acl",
                                     "Authorization: the access control list (ACL).",
@@ -373,7 +375,7 @@ public record CarillonConfig(
     /** The warnings that stored users and access settings cannot resolve. */
     public List<String> deploymentWarnings() {
         List<String> warnings = new ArrayList<>();
-        auth.jwt().ifPresent(jwt -> warnings.addAll(jwt.warnings()));
+        auth.issuers().forEach(jwt -> warnings.addAll(jwt.warnings()));
         if (get(ClusterKeys.ENABLED)) {
             warnings.addAll(
                     ClusterKeys.warnings(get(ClusterKeys.SIZE), addresses, discovery, clusterTls));

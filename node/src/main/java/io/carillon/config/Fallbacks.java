@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.IntrospectionConfig;
+import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
@@ -101,6 +102,7 @@ final class Fallbacks {
     /** True if there is a way to prove who one is: then whoever does not may not connect. */
     private static boolean checksClients(Values values) {
         return CHECKS.stream().anyMatch(key -> values.isGiven(key.path()))
+                || !values.names(IssuerKeys.SECTION.name()).isEmpty()
                 || values.names("listeners").stream()
                         .anyMatch(name -> values.isGiven(ListenerAccess.PASSWORD_FILE.path(name)))
                 || values.names("listeners").stream()

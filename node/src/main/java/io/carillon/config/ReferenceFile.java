@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import io.carillon.config.YamlWriter.Style;
+import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
@@ -43,6 +44,8 @@ final class ReferenceFile {
 
     private static final Map<String, String> SAMPLE_NAMES =
             Map.of(
+                    IssuerKeys.SECTION.name(),
+                    "partner",
                     BridgeKeys.SECTION.name(),
                     "plant",
                     ClientClassConfig.SECTION.name(),

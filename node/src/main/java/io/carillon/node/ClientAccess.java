@@ -314,7 +314,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         access,
                         rules,
                         stored,
-                        webhook.isPresent() || config.auth().jwt().isPresent(),
+                        webhook.isPresent() || !config.auth().issuers().isEmpty(),
                         config.get(AclKeys.WITHHOLD_TIMEOUT)));
     }
 

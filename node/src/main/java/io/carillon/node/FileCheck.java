@@ -97,7 +97,9 @@ public final class FileCheck {
                 "auth.passwords.file",
                 config.auth().passwords().map(PasswordConfig::file),
                 PasswordFile::open);
-        parse("auth.jwt", config.auth().jwt(), KeyFiles::check);
+        config.auth()
+                .issuers()
+                .forEach(jwt -> parse(jwt.section(), Optional.of(jwt), KeyFiles::check));
         parse(
                 "auth.http.ca",
                 config.auth().webhook(),

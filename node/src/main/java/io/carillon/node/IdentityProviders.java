@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,8 @@ final class IdentityProviders {
 
     private final Optional<TokenCheck> clients;
     private final Optional<TokenVerifier> admins;
-    private final boolean readyWithoutKeys;
-    private final Optional<Path> introspectionMarker;
+    private final List<TokenVerifier> issuers = new ArrayList<>();
+    private final Optional<Path> dataDir;
 
     IdentityProviders(
             CarillonConfig config,
@@ -46,24 +47,26 @@ final class IdentityProviders {
             ShutdownStack parts)
             throws AuthException {
         InstantSource clock = InstantSource.system();
-        Optional<Path> clientKeys = dataDir.map(dir -> dir.resolve("jwt-keys.json"));
+        this.dataDir = dataDir;
         Optional<Path> adminKeys = dataDir.map(dir -> dir.resolve("oidc-keys.json"));
-        introspectionMarker = dataDir.map(dir -> dir.resolve("introspection-used"));
-        readyWithoutKeys = config.get(JwtKeys.READY_WITHOUT_KEYS);
-        Optional<JwtConfig> jwt = config.auth().jwt();
+        for (JwtConfig jwt : config.auth().issuers()) {
+            issuers.add(
+                    parts.add(
+                            jwt.section(),
+                            new TokenVerifier(
+                                    jwt,
+                                    clock,
+                                    dataDir.map(
+                                            dir -> dir.resolve(label("jwt-keys", jwt) + ".json")),
+                                    jwt.disconnectOnKeyWithdrawal() ? onKeyWithdrawal : () -> {})));
+        }
         clients =
-                jwt.isEmpty()
+                issuers.isEmpty()
                         ? Optional.empty()
                         : Optional.of(
                                 parts.add(
                                         "tokens",
-                                        new TokenCheck(
-                                                jwt.get(),
-                                                clock,
-                                                failures,
-                                                clientKeys,
-                                                isRestrictedGroup,
-                                                onKeyWithdrawal)));
+                                        new TokenCheck(issuers, failures, isRestrictedGroup)));
         Optional<OidcConfig> oidc = config.admin().oidc();
         admins =
                 oidc.isEmpty()
@@ -73,6 +76,18 @@ final class IdentityProviders {
                                         "admin tokens",
                                         new TokenVerifier(
                                                 oidc.get().tokens(), clock, adminKeys, () -> {})));
+    }
+
+    /** The name of an issuer's file, metric label or readiness condition. */
+    private static String label(String base, JwtConfig issuer) {
+        String section = issuer.section();
+        return section.equals(JwtKeys.SECTION)
+                ? base
+                : base + section.substring(section.indexOf('.'));
+    }
+
+    Optional<TokenCheck> clients() {
+        return clients;
     }
 
     /** The check of JWTs, if the listener offers it. */
@@ -99,25 +114,36 @@ final class IdentityProviders {
      * so it leaves them ready for other clients.
      */
     void delayUntilTokensWork(Readiness readiness) {
-        if (clients.isPresent() && !readyWithoutKeys) {
+        for (TokenVerifier verifier : issuers) {
+            JwtConfig jwt = verifier.config();
+            if (jwt.readyWithoutKeys()) {
+                continue;
+            }
+            String condition = label("jwt", jwt);
             readiness.notReady(
-                    "jwt",
-                    "the token issuer's keys are not loaded; check the identity provider, or set auth.jwt.readyWithoutKeys");
-            var _ = clients.get().verifier().keysLoaded().thenRun(() -> readiness.ready("jwt"));
-            if (clients.get().verifier().introspects() && introspectionMarker.isPresent()) {
-                awaitIntrospection(readiness, introspectionMarker.get());
+                    condition,
+                    "the token issuer's keys are not loaded; check the identity provider, or set "
+                            + jwt.key("readyWithoutKeys"));
+            var _ = verifier.keysLoaded().thenRun(() -> readiness.ready(condition));
+            if (verifier.introspects() && dataDir.isPresent()) {
+                awaitIntrospection(
+                        verifier,
+                        readiness,
+                        dataDir.get().resolve(label("introspection-used", jwt)));
             }
         }
     }
 
-    /** Only a node that has had opaque tokens waits: JWTs work without the endpoint. */
-    private void awaitIntrospection(Readiness readiness, Path marker) {
-        TokenVerifier verifier = clients.orElseThrow().verifier();
+    /** Only a node that has accepted an introspected token waits. */
+    private static void awaitIntrospection(
+            TokenVerifier verifier, Readiness readiness, Path marker) {
+        String condition = label("introspection", verifier.config());
         if (Files.exists(marker)) {
             readiness.notReady(
-                    "introspection",
-                    "token introspection is unavailable; check the identity provider, or set auth.jwt.readyWithoutKeys");
-            var _ = verifier.introspectionReached().thenRun(() -> readiness.ready("introspection"));
+                    condition,
+                    "token introspection is unavailable; check the identity provider, or set "
+                            + verifier.config().key("readyWithoutKeys"));
+            var _ = verifier.introspectionReached().thenRun(() -> readiness.ready(condition));
         } else {
             var _ = verifier.introspectionUsed().thenRun(() -> create(marker));
         }
@@ -141,8 +167,8 @@ final class IdentityProviders {
     // No method references here: linking them needs the JOSE library, which is optional when
     // embedded.
     void tick() {
-        if (clients.isPresent()) {
-            clients.get().verifier().tick();
+        for (TokenVerifier verifier : issuers) {
+            verifier.tick();
         }
         if (admins.isPresent()) {
             admins.get().tick();
@@ -152,10 +178,11 @@ final class IdentityProviders {
     /** By the label that the metrics use. */
     Map<String, ProviderStatus> statuses() {
         Map<String, ProviderStatus> all = new TreeMap<>();
-        if (clients.isPresent()) {
-            TokenVerifier verifier = clients.get().verifier();
-            verifier.keyStatus().ifPresent(status -> all.put("clients", status));
-            verifier.introspectionStatus().ifPresent(status -> all.put("introspection", status));
+        for (TokenVerifier verifier : issuers) {
+            JwtConfig jwt = verifier.config();
+            verifier.keyStatus().ifPresent(status -> all.put(label("clients", jwt), status));
+            verifier.introspectionStatus()
+                    .ifPresent(status -> all.put(label("introspection", jwt), status));
         }
         if (admins.isPresent()) {
             admins.get().keyStatus().ifPresent(status -> all.put("admin", status));

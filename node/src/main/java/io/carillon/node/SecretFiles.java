@@ -3,7 +3,6 @@ package io.carillon.node;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.IntrospectionConfig;
-import io.carillon.config.auth.JwtConfig;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
@@ -46,10 +45,6 @@ final class SecretFiles {
                         config.admin().tokens(),
                         config.clusterTls().map(PeerTlsConfig::privateKey),
                         auth.passwords().map(PasswordConfig::file),
-                        auth.jwt().flatMap(JwtConfig::secret),
-                        auth.jwt()
-                                .flatMap(JwtConfig::introspection)
-                                .map(IntrospectionConfig::clientSecretFile),
                         config.admin().oidc().flatMap(OidcConfig::clientSecretFile),
                         auth.webhook().flatMap(WebhookConfig::headerFile));
         Stream<Path> bridges =
@@ -69,7 +64,24 @@ final class SecretFiles {
         Stream<Path> passwords =
                 config.listeners().values().stream()
                         .flatMap(listener -> listener.access().passwordFile().stream());
-        return Stream.of(listeners, passwords, others.flatMap(Optional::stream), bridges, sinks)
+        Stream<Path> issuers =
+                auth.issuers().stream()
+                        .flatMap(
+                                jwt ->
+                                        Stream.of(
+                                                jwt.secret(),
+                                                jwt.introspection()
+                                                        .map(
+                                                                IntrospectionConfig
+                                                                        ::clientSecretFile)))
+                        .flatMap(Optional::stream);
+        return Stream.of(
+                        listeners,
+                        passwords,
+                        issuers,
+                        others.flatMap(Optional::stream),
+                        bridges,
+                        sinks)
                 .flatMap(Function.identity());
     }
 

@@ -27,7 +27,12 @@ final class ClaimsTest {
             'c':null                               | c      | null  | []     | []      | null
             'c':''                                 | c      | error | []     | error   | error
             'c':[]                                 | c      | error | []     | []      | error
-            'c':{}                                 | c      | error | error  | error   | error
+            'c':{}                                 | c      | error | []     | error   | error
+            'c':{'a':true,'b':false}               | c      | error | [a]    | error   | error
+            'c':{'a':{'17':'plant.test'}}          | c      | error | [a]    | error   | error
+            'c':{'roles':['a']}                    | c      | error | error  | error   | error
+            'c':{'app':{'roles':['a']}}            | c      | error | error  | error   | error
+            'c':{'a':'false'}                      | c      | error | error  | error   | error
             'c':'a b'                              | c      | a b   | [a b]  | [a b]   | error
             'scope':'a b'                          | scope  | a b   | [a, b] | [a b]   | error
             'c':['a','b']                          | c      | error | [a, b] | [a, b]  | error

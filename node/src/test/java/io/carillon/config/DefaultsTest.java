@@ -41,6 +41,7 @@ final class DefaultsTest {
             admin.http.bind 127.0.0.1:8480
             admin.http.enabled true
             admin.http.requestRate 2000
+            admin.oidc.introspectJwts false
             admin.oidc.introspection false
             admin.oidc.recheckInterval 30000
             admin.oidc.rolesClaim groups
@@ -209,7 +210,7 @@ final class DefaultsTest {
                         10,
                         new CertificateConfig(CertificateName.CN, CertificateName.NONE),
                         Optional.empty(),
-                        Optional.empty(),
+                        List.of(),
                         Optional.empty()),
                 config.auth());
         assertEquals(

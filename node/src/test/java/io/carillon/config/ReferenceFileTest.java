@@ -72,6 +72,7 @@ final class ReferenceFileTest {
                         "clients-crl.pem",
                         "issuer-ca.pem",
                         "issuer-secret",
+                        "issuer-token",
                         "client-secret",
                         "accounts-ca.pem",
                         "accounts-header",

@@ -81,7 +81,7 @@ final class AccessSummaryTest {
                         10,
                         new CertificateConfig(user, CertificateName.NONE),
                         Optional.empty(),
-                        Optional.empty(),
+                        List.of(),
                         Optional.empty());
         assertEquals(
                 "listener tls at 0.0.0.0:8883 accepts " + who,

@@ -3,37 +3,51 @@ package io.carillon.auth.jwt;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.Claims;
-import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ServiceUrl;
 import io.carillon.loop.AnyThread;
 import java.net.URI;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An issuer's metadata, refreshed with its keys. Source: OpenID Connect Discovery 1.0, 4. */
+/**
+ * An issuer's metadata, refreshed with its keys. Source: OpenID Connect Discovery 1.0, 4; RFC 8414,
+ * 3.
+ */
 @AnyThread
 public final class Discovery {
-    private final RemoteService service;
+    private final IssuerDocuments documents;
     private final String issuer;
     private volatile @Nullable Claims lastValid;
     private volatile CompletableFuture<Claims> latest =
             CompletableFuture.failedFuture(new AuthException("discovery has not started"));
 
-    Discovery(RemoteService service, URI issuer) {
-        this.service = service;
+    Discovery(IssuerDocuments documents, URI issuer) {
+        this.documents = documents;
         this.issuer = issuer.toString();
     }
 
     /** Fetches the document, and falls back to the previous one. */
     CompletableFuture<Claims> refresh() {
-        URI url = URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
+        String base = issuer.replaceFirst("/$", "");
+        String oauth = "/.well-known/oauth-authorization-server";
+        // RFC 8414 puts its name before the issuer's path; some servers append it.
+        List<URI> urls =
+                Stream.of(
+                                base + "/.well-known/openid-configuration",
+                                base.replaceFirst("//[^/]+", "$0" + oauth),
+                                base + oauth)
+                        .distinct()
+                        .map(URI::create)
+                        .toList();
         CompletableFuture<Claims> fetch =
-                service.get(url, "application/json").thenApply(this::accept);
+                documents.get(urls, "application/json").thenApply(this::accept);
         latest = fetch;
         return fetch.exceptionallyCompose(_ -> document());
     }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the issuer about opaque tokens. Source: RFC 7662. */
+/** Asks the issuer about tokens. Source: RFC 7662. */
 @AnyThread
 final class Introspection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
@@ -110,6 +110,11 @@ final class Introspection implements AutoCloseable {
         if (!TOKEN.matcher(token).matches()) {
             return CompletableFuture.completedFuture(new Verdict.Invalid("its token is malformed"));
         }
+        return ask(token);
+    }
+
+    /** The same for a token of any length whose signature is valid. */
+    CompletableFuture<Verdict> ask(String token) {
         String key = HexFormat.of().formatHex(hash.of(token.getBytes(UTF_8)));
         Verdict cached = valid.find(key);
         cached = cached == null ? invalid.find(key) : cached;
@@ -164,6 +169,13 @@ final class Introspection implements AutoCloseable {
             if (!RemoteService.isOutage(response.statusCode())) {
                 lastActive.remove(key);
                 reached.complete(true);
+            }
+            Optional<String> error =
+                    response.statusCode() == 200
+                            ? Optional.empty()
+                            : ProviderError.of(response.body(), List.of(secret, token));
+            if (error.isPresent()) {
+                throw new AuthException("status " + response.statusCode() + ", " + error.get());
             }
             String json = service.body(response);
             Verdict verdict = interpret(json, issuer, clock);

@@ -20,7 +20,11 @@ public final class KeyFiles {
         switch (config.keys().orElse(null)) {
             case null -> {}
             case JwtConfig.PublicKeys.File(Path file) -> KeyReader.publicKeys(file);
-            case JwtConfig.PublicKeys.Url url -> new RemoteService(url.service()).close();
+            case JwtConfig.PublicKeys.Url url -> {
+                try (RemoteService service = new RemoteService(url.service())) {
+                    var _ = new IssuerDocuments(service, url.tokenFile()).token();
+                }
+            }
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.carillon.auth.jwt;
 
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,22 @@ final class StandardClaims {
                 throw new ParseException(name + " is out of range", 0);
             }
         }
-        return JWTClaimsSet.parse(json);
+        JWTClaimsSet claims = JWTClaimsSet.parse(json);
+        // Amazon Cognito's access tokens name their app client instead of an audience.
+        return !json.containsKey("aud")
+                        && "access".equals(json.get("token_use"))
+                        && json.get("client_id") instanceof String client
+                ? new JWTClaimsSet.Builder(claims).audience(client).build()
+                : claims;
+    }
+
+    /** What a token claims, before any verification; no claims if they are unreadable. */
+    static JWTClaimsSet unverified(JWT token) {
+        try {
+            return parse(
+                    token instanceof SignedJWT signed ? signed.getPayload().toJSONObject() : null);
+        } catch (ParseException | RuntimeException _) {
+            return new JWTClaimsSet.Builder().build();
+        }
     }
 }

@@ -1,19 +1,16 @@
 package io.carillon.auth.jwt;
 
 import com.nimbusds.jwt.JWT;
-import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.remote.CallLimiter;
-import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.watch.Reloadable;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,15 +21,14 @@ import java.util.function.Predicate;
 
 /** Clients whose password is a token (JWT). What is no token at all is for other checks. */
 @AnyThread
-public final class TokenCheck implements CredentialCheck, Reloadable, AutoCloseable {
+public final class TokenCheck implements CredentialCheck, AutoCloseable {
     /** Some seconds' worth: who waited for longer would have given up. Others may come back. */
     private static final int WAITING_MAX = 4_000;
 
     /** A tenth of a second's worth, or some of them. */
     private static final int THROTTLED_MAX = 500;
 
-    private final TokenRules rules;
-    private final TokenVerifier verifier;
+    private final TrustedIssuers issuers;
 
     /** Introspections for addresses with many invalid tokens, which must not crowd out others. */
     private final CallLimiter throttledIntrospections =
@@ -49,28 +45,13 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
 
     private final InvalidTokens failures;
 
-    /**
-     * Reads keys that are in files, and blocks on that.
-     *
-     * @param failures by which it is known from where wrong tokens come
-     * @throws AuthException if one of them is no good
-     */
+    /** The caller closes the verifiers. {@code failures} records where invalid tokens come from. */
     public TokenCheck(
-            JwtConfig config,
-            InstantSource clock,
+            List<TokenVerifier> verifiers,
             FailedAttempts failures,
-            Optional<Path> keysFile,
-            Predicate<String> isRestrictedGroup,
-            Runnable onKeyWithdrawal)
-            throws AuthException {
+            Predicate<String> isRestrictedGroup) {
         this.failures = new InvalidTokens(failures);
-        this.rules = new TokenRules(config, isRestrictedGroup);
-        this.verifier =
-                new TokenVerifier(
-                        config,
-                        clock,
-                        keysFile,
-                        config.disconnectOnKeyWithdrawal() ? onKeyWithdrawal : () -> {});
+        this.issuers = new TrustedIssuers(verifiers, isRestrictedGroup);
         this.workers = threads(Runtime.getRuntime().availableProcessors(), WAITING_MAX, "token-");
         this.throttledWorker = threads(1, THROTTLED_MAX, "token-throttled-");
     }
@@ -146,7 +127,13 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
     }
 
     private void read(byte[] password, Login login, Consumer<Optional<AuthResult.Final>> answer) {
-        Optional<JWT> token = verifier.parse(new String(password, StandardCharsets.US_ASCII));
+        String text = new String(password, StandardCharsets.US_ASCII);
+        if (!(issuers.of(text).orElse(null)
+                instanceof TrustedIssuers.Issuer(TokenVerifier verifier, TokenRules rules))) {
+            answer.accept(Optional.of(TrustedIssuers.unknown(text)));
+            return;
+        }
+        Optional<JWT> token = verifier.parse(text);
         if (token.isEmpty()) {
             answer.accept(Optional.empty());
             return;
@@ -159,7 +146,7 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
 
     /** The check of opaque tokens, if configured. It treats every password as one. */
     public Optional<CredentialCheck> opaque() {
-        return verifier.introspects() ? Optional.of(new Opaque()) : Optional.empty();
+        return issuers.introspects() ? Optional.of(new Opaque()) : Optional.empty();
     }
 
     private final class Opaque implements CredentialCheck {
@@ -192,26 +179,45 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
 
         private void introspect(
                 byte[] token, Login login, Consumer<Optional<AuthResult.Final>> answer) {
+            String text = new String(token, StandardCharsets.US_ASCII);
+            if (!(issuers.of(text).orElse(null)
+                            instanceof
+                            TrustedIssuers.Issuer(TokenVerifier verifier, TokenRules rules))
+                    || !verifier.introspects()) {
+                answered(
+                        Optional.of(
+                                TokenRules.refused(
+                                        "introspection is not configured for its token's issuer")),
+                        login,
+                        answer);
+                return;
+            }
             var _ =
-                    verifier.introspect(new String(token, StandardCharsets.US_ASCII))
+                    verifier.introspect(text)
                             .thenApply(verdict -> Optional.of(rules.judge(verdict, login)))
                             .thenAccept(result -> answered(result, login, answer));
         }
     }
 
-    public TokenVerifier verifier() {
-        return verifier;
-    }
-
-    @Override
-    public void reload() {
-        verifier.reload();
+    /** What a login with the token would yield. Blocks, and does not count as a failed attempt. */
+    public TokenReport.OfClient explain(String token, Login login, Instant now) {
+        if (!(issuers.of(token).orElse(null)
+                instanceof TrustedIssuers.Issuer(TokenVerifier verifier, TokenRules rules))) {
+            var check =
+                    new TokenReport.Check(
+                            "issuer",
+                            String.join(", ", issuers.names()),
+                            TrustedIssuers.claimedIssuer(token),
+                            false);
+            return new TokenReport.OfClient(
+                    "issuers", List.of(check), TrustedIssuers.unknown(token));
+        }
+        return new TokenReport(verifier, token, now).ofClient(rules, login);
     }
 
     @Override
     public void close() {
         workers.shutdownNow();
         throttledWorker.shutdownNow();
-        verifier.close();
     }
 }

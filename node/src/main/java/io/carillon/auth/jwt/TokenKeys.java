@@ -9,6 +9,7 @@ import io.carillon.config.auth.JwtConfig;
 import io.carillon.config.auth.JwtConfig.PublicKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.watch.Reloadable;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -54,13 +55,14 @@ final class TokenKeys implements Reloadable, AutoCloseable {
         PublicKeys source = config.keys().orElse(null);
         if (source instanceof PublicKeys.Url url) {
             service = new RemoteService(url.service());
-            discovery = url.discovered() ? new Discovery(service, url.service().url()) : null;
+            IssuerDocuments documents = new IssuerDocuments(service, url.tokenFile());
+            discovery = url.discovered() ? new Discovery(documents, url.service().url()) : null;
             Optional<SavedKeys> saved =
                     keysFile.map(file -> new SavedKeys(file, url.service().url(), clock));
             publicKeys =
                     new KeyCache(
                             service.toString(),
-                            remote(service, discovery, saved),
+                            remote(documents, url.service().url(), discovery, saved),
                             TrustedKeys.NONE,
                             TimeUnit.MILLISECONDS.toNanos(url.refreshMillis()),
                             System::nanoTime,
@@ -108,10 +110,13 @@ final class TokenKeys implements Reloadable, AutoCloseable {
     }
 
     private static KeyCache.Source remote(
-            RemoteService service, @Nullable Discovery discovery, Optional<SavedKeys> saved) {
-        Reading<String> parser = json -> KeyReader.published(json, service.toString());
+            IssuerDocuments documents,
+            URI url,
+            @Nullable Discovery discovery,
+            Optional<SavedKeys> saved) {
+        Reading<String> parser = json -> KeyReader.published(json, documents.service().toString());
         return () ->
-                fetch(service, discovery)
+                fetch(documents, url, discovery)
                         .thenApplyAsync(
                                 json -> {
                                     TrustedKeys keys = read(parser, json);
@@ -122,13 +127,13 @@ final class TokenKeys implements Reloadable, AutoCloseable {
     }
 
     private static CompletableFuture<String> fetch(
-            RemoteService service, @Nullable Discovery discovery) {
+            IssuerDocuments documents, URI configured, @Nullable Discovery discovery) {
         return discovery == null
-                ? service.get(KEY_SETS)
+                ? documents.get(List.of(configured), KEY_SETS)
                 : discovery
                         .refresh()
                         .thenCompose(_ -> discovery.endpoint("jwks_uri"))
-                        .thenCompose(url -> service.get(url, KEY_SETS));
+                        .thenCompose(url -> documents.get(List.of(url), KEY_SETS));
     }
 
     private static <T> TrustedKeys read(Reading<T> reading, T source) {

@@ -43,24 +43,26 @@ public record TokenPolicy(TokenRequirements required) {
                 new Claims(values)
                         .ignoring(required.ignoredClaims(), required.prefix() + "ignoredClaims");
         for (Map.Entry<String, List<String>> each : required.claims().entrySet()) {
-            String name = each.getKey();
-            List<String> accepted = each.getValue();
-            Object value = claims.value(name);
-            if (value == null) {
-                throw unmet("it has no claim " + name, "requiredClaims");
-            }
-            if (accepted.isEmpty()
-                    && (value.equals(false)
-                            || (value instanceof String text
-                                    && (text.isBlank() || text.equalsIgnoreCase("false"))))) {
-                throw unmet("its claim " + name + " is false or blank", "requiredClaims");
-            }
-            if (!accepted.isEmpty()
-                    && texts(claims, name).stream().noneMatch(text -> matches(accepted, text))) {
-                throw unmet("its claim " + name + " has no accepted value", "requiredClaims");
-            }
+            checkClaim(claims, each.getKey(), each.getValue());
         }
         return claims;
+    }
+
+    void checkClaim(Claims claims, String name, List<String> accepted) throws AuthException {
+        Object value = claims.value(name);
+        if (value == null) {
+            throw unmet("it has no claim " + name, "requiredClaims");
+        }
+        if (accepted.isEmpty()
+                && (value.equals(false)
+                        || (value instanceof String text
+                                && (text.isBlank() || text.equalsIgnoreCase("false"))))) {
+            throw unmet("its claim " + name + " is false or blank", "requiredClaims");
+        }
+        if (!accepted.isEmpty()
+                && texts(claims, name).stream().noneMatch(text -> matches(accepted, text))) {
+            throw unmet("its claim " + name + " has no accepted value", "requiredClaims");
+        }
     }
 
     /** Checks a token that its holder presents, on a connection with that client certificate. */
@@ -68,13 +70,21 @@ public record TokenPolicy(TokenRequirements required) {
             throws AuthException {
         Claims claims = checkClaims(token.claims().getClaims());
         checkType(claims, token.headerType());
+        checkScopes(claims);
+        checkBinding(claims, certificate);
+        return claims;
+    }
+
+    void checkScopes(Claims claims) throws AuthException {
         for (String scope : required.scopes()) {
-            if (!claims.names(claims.has("scope") ? "scope" : "scp").contains(scope)) {
+            if (!scopes(claims).contains(scope)) {
                 throw unmet("it lacks the scope " + scope, "requiredScopes");
             }
         }
-        checkBinding(claims, certificate);
-        return claims;
+    }
+
+    static Set<String> scopes(Claims claims) throws AuthException {
+        return claims.names(claims.has("scope") ? "scope" : "scp");
     }
 
     private static Set<String> texts(Claims claims, String name) throws AuthException {
@@ -96,7 +106,7 @@ public record TokenPolicy(TokenRequirements required) {
         return false;
     }
 
-    private void checkType(Claims claims, @Nullable String headerType) throws AuthException {
+    void checkType(Claims claims, @Nullable String headerType) throws AuthException {
         Set<String> stated = statedTypes(claims, headerType);
         List<String> accepted = required.types().stream().map(TokenPolicy::normalize).toList();
         for (String type : stated) {
@@ -114,7 +124,7 @@ public record TokenPolicy(TokenRequirements required) {
         }
     }
 
-    private static Set<String> statedTypes(Claims claims, @Nullable String headerType)
+    static Set<String> statedTypes(Claims claims, @Nullable String headerType)
             throws AuthException {
         Set<String> types = new TreeSet<>();
         if (headerType != null) {

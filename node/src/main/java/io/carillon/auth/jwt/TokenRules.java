@@ -46,7 +46,7 @@ final class TokenRules {
         groupReader =
                 new GroupReader(
                         config.claims().groupsSeparator(),
-                        "auth.jwt.groupsSeparator",
+                        config.key("groupsSeparator"),
                         isRestrictedGroup);
     }
 
@@ -80,7 +80,11 @@ final class TokenRules {
                     config.disconnectOnKeyWithdrawal() ? token.signature() : Proof.LASTING;
             Proof proof = new TokenProof(signature, names.clientId().isPresent());
             return new AuthResult.Accepted(
-                    Identity.of(user, login, grant(token.claims(), claims), proof));
+                    Identity.of(
+                            config.userPrefix() + user,
+                            login,
+                            grant(token.claims(), claims),
+                            proof));
         } catch (AuthException | RuntimeException e) {
             return refused("its token is not accepted: " + e.getMessage());
         }
@@ -90,11 +94,13 @@ final class TokenRules {
     private void rejectUnreadAcl(Claims claims) throws AuthException {
         if (config.claims().publish().isEmpty() && aclRestricts(claims, "pub")) {
             throw claims.rejection(
-                    "acl", "acl restricts topics, but auth.jwt.publishClaim is not set");
+                    "acl",
+                    "acl restricts topics, but " + config.key("publishClaim") + " is not set");
         }
         if (config.claims().subscribe().isEmpty() && aclRestricts(claims, "sub")) {
             throw claims.rejection(
-                    "acl", "acl restricts topics, but auth.jwt.subscribeClaim is not set");
+                    "acl",
+                    "acl restricts topics, but " + config.key("subscribeClaim") + " is not set");
         }
     }
 

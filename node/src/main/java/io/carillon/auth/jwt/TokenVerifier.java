@@ -14,6 +14,7 @@ import io.carillon.auth.AuthException;
 import io.carillon.auth.Proof;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.config.auth.JwtConfig;
+import io.carillon.config.schema.Types;
 import io.carillon.loop.AnyThread;
 import io.carillon.watch.Reloadable;
 import java.nio.file.Path;
@@ -25,10 +26,12 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies the tokens of one issuer, by signature or by introspection. Its futures never fail. */
 @AnyThread
@@ -36,6 +39,8 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
     private static final Verdict WRONG_SIGNATURE =
             new Verdict.Invalid("the signature of its token is wrong");
 
+    private final JwtConfig config;
+    private final List<String> issuers;
     private final List<String> algorithms;
     private final TokenKeys keys;
     private final Optional<Introspection> introspection;
@@ -49,6 +54,8 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
             Optional<Path> keysFile,
             Runnable onKeyWithdrawal)
             throws AuthException {
+        this.config = config;
+        issuers = config.issuerNames();
         algorithms = config.algorithms();
         standardClaims = standardClaims(config, clock);
         keys = new TokenKeys(config, clock, keysFile, onKeyWithdrawal);
@@ -70,14 +77,12 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
 
     private static DefaultJWTClaimsVerifier<SecurityContext> standardClaims(
             JwtConfig config, InstantSource clock) {
-        JWTClaimsSet.Builder exactly = new JWTClaimsSet.Builder();
-        config.issuer().ifPresent(exactly::issuer);
+
         // The library calls contains(null), which an immutable set rejects.
         Set<String> audiences =
                 config.audiences().isEmpty() ? null : new HashSet<>(config.audiences());
         DefaultJWTClaimsVerifier<SecurityContext> verifier =
-                new DefaultJWTClaimsVerifier<>(
-                        audiences, exactly.build(), Set.of("exp"), Set.of()) {
+                new DefaultJWTClaimsVerifier<>(audiences, null, Set.of("exp"), Set.of()) {
                     @Override
                     protected Date currentTime() {
                         return Date.from(clock.instant());
@@ -103,7 +108,41 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
 
     /** Checks signature, issuer, audience and validity period. */
     public CompletableFuture<Verdict> verify(JWT token) {
-        return verifySignature(token).thenApply(this::checkClaims);
+        return verifySignature(token)
+                .thenCompose(signed -> confirm(token, signed))
+                .thenApply(this::checkClaims);
+    }
+
+    /**
+     * Introspects a JWT with a valid signature, if so configured. The response supplies the claims
+     * that it lacks.
+     */
+    CompletableFuture<Verdict> confirm(JWT token, Verdict signed) {
+        if (!config.introspectsJwts() || !(signed instanceof Verdict.Valid valid)) {
+            return CompletableFuture.completedFuture(signed);
+        }
+        return introspection
+                .orElseThrow()
+                .ask(token.getParsedString())
+                .thenApply(
+                        response -> {
+                            if (!(response instanceof Verdict.Valid active)) {
+                                return response;
+                            }
+                            JWTClaimsSet.Builder all = new JWTClaimsSet.Builder(active.claims());
+                            valid.claims().getClaims().forEach(all::claim);
+                            return new Verdict.Valid(
+                                    all.build(), valid.signature(), valid.headerType());
+                        });
+    }
+
+    public JwtConfig config() {
+        return config;
+    }
+
+    /** Whether the configuration lists this value of iss. */
+    public boolean isIssuer(@Nullable String name) {
+        return name != null && issuers.contains(name);
     }
 
     public boolean introspects() {
@@ -112,7 +151,12 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
 
     /** Like {@link #verify}, for an opaque token. */
     public CompletableFuture<Verdict> introspect(String token) {
-        return introspection.orElseThrow().verify(token).thenApply(this::checkClaims);
+        return lookUp(token).thenApply(this::checkClaims);
+    }
+
+    /** Introspects an opaque token, and checks no claim. */
+    CompletableFuture<Verdict> lookUp(String token) {
+        return introspection.orElseThrow().verify(token);
     }
 
     /** Checks no claim. Waits for the issuer only if no known key verifies the token. */
@@ -124,7 +168,9 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
                     new Verdict.Invalid(
                             "its token has algorithm "
                                     + algorithm
-                                    + ", which auth.jwt.algorithms does not allow"));
+                                    + ", which "
+                                    + config.key("algorithms")
+                                    + " does not allow"));
         }
         JWSHeader header = signed.getHeader();
         KeyCache cache = keys.of(header);
@@ -188,9 +234,16 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
         }
     }
 
-    private Verdict checkClaims(Verdict verdict) {
+    Verdict checkClaims(Verdict verdict) {
         if (!(verdict instanceof Verdict.Valid valid)) {
             return verdict;
+        }
+        if (!issuers.isEmpty() && !isIssuer(valid.claims().getIssuer())) {
+            return new Verdict.Invalid(
+                    "its token is not accepted: its iss claim is %s, which is not %s"
+                            .formatted(
+                                    Types.quote(Objects.toString(valid.claims().getIssuer(), "")),
+                                    config.key("issuer")));
         }
         try {
             standardClaims.verify(valid.claims(), null);

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
@@ -198,6 +199,12 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
 
     private Role role(Claims claims, String name) throws AuthException, Refused {
         String claim = config.rolesClaim();
+        if (claims.value(claim) == null) {
+            throw new Refused(
+                    Code.PERMISSION_DENIED,
+                    "%s has no role: the provider sent no claim %s (admin.oidc.rolesClaim), only %s; ask an admin for access"
+                            .formatted(name, claim, new TreeSet<>(claims.members())));
+        }
         String hint =
                 config.rolesSeparator().isEmpty()
                                 && claims.textIfAny(claim)

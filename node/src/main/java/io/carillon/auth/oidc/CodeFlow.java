@@ -2,9 +2,11 @@ package io.carillon.auth.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.rpc.Code;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
@@ -41,8 +43,10 @@ import com.nimbusds.openid.connect.sdk.validators.IDTokenClaimsVerifier;
 import io.carillon.api.Refused;
 import io.carillon.api.access.IdentityProvider.Redirect;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.Claims;
 import io.carillon.auth.jwt.ClientSecret;
 import io.carillon.auth.jwt.Discovery;
+import io.carillon.auth.jwt.ProviderError;
 import io.carillon.auth.jwt.TokenVerifier;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.OidcConfig;
@@ -53,11 +57,16 @@ import java.net.http.HttpResponse;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The authorization code flow with PKCE. Keeps no state; blocks. Throws {@link Refused} for a
@@ -66,6 +75,13 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 final class CodeFlow implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.jwt");
+
+    /** These mean the same whatever the token's audience is. */
+    private static final Pattern KEYCLOAK_ROLES = Pattern.compile("(realm|resource)_access\\.");
+
+    private static final Set<String> CLIENT_ERRORS =
+            Set.of("invalid_client", "unauthorized_client");
     private static final Set<String> TRANSIENT_ERRORS =
             Set.of("server_error", "temporarily_unavailable");
 
@@ -133,11 +149,10 @@ final class CodeFlow implements AutoCloseable {
     }
 
     private OIDCTokens request(AuthorizationGrant grant) throws AuthException, Refused {
+        HTTPResponse http = send(tokenRequest(grant).build().toHTTPRequest());
         TokenResponse response;
         try {
-            response =
-                    OIDCTokenResponseParser.parse(
-                            send(tokenRequest(grant).build().toHTTPRequest()));
+            response = OIDCTokenResponseParser.parse(http);
         } catch (ParseException e) {
             throw new AuthException("the token response is invalid: " + e.getMessage(), e);
         }
@@ -145,13 +160,55 @@ final class CodeFlow implements AutoCloseable {
             return success.getOIDCTokens();
         }
         ErrorObject error = response.toErrorResponse().getErrorObject();
+        List<String> secrets =
+                config.clientSecretFile().isPresent()
+                        ? List.of(ClientSecret.read(config.clientSecretFile().get()))
+                        : List.of();
+        Optional<String> text = ProviderError.of(Objects.toString(http.getBody(), ""), secrets);
         if (error.getCode() == null
                 || RemoteService.isOutage(error.getHTTPStatusCode())
                 || TRANSIENT_ERRORS.contains(error.getCode())) {
             throw new AuthException(
-                    "the token endpoint returned status " + error.getHTTPStatusCode());
+                    "the token endpoint returned status "
+                            + error.getHTTPStatusCode()
+                            + text.map(", "::concat).orElse(""));
         }
-        throw LoginErrors.rejected("the identity provider returned " + error.getCode());
+        String cause = "the identity provider returned " + text.orElse(error.getCode());
+        if (CLIENT_ERRORS.contains(error.getCode())) {
+            String problem = cause + "; check admin.oidc.clientId and admin.oidc.clientSecretFile";
+            LOG.error("single sign-on failed: {}", problem);
+            throw new Refused(Code.UNAUTHENTICATED, problem);
+        }
+        throw LoginErrors.rejected(cause);
+    }
+
+    /**
+     * The roles claim of the person's access token, or null. A person can request a token for
+     * another API, whose roles mean nothing here.
+     */
+    @Nullable Object roles(AccessToken token, String subject) throws Refused {
+        String claim = config.rolesClaim();
+        try {
+            SignedJWT jwt = SignedJWT.parse(token.getValue());
+            JWTClaimsSet stated = jwt.getJWTClaimsSet();
+            Object roles = new Claims(stated.getClaims()).value(claim);
+            boolean forConsole =
+                    (KEYCLOAK_ROLES.matcher(claim).lookingAt()
+                                    && client.getValue().equals(stated.getClaim("azp")))
+                            || stated.getAudience().contains(client.getValue())
+                            || config.tokens().audiences().stream()
+                                    .anyMatch(stated.getAudience()::contains);
+            if (roles == null
+                    || !forConsole
+                    || !subject.equals(stated.getSubject())
+                    || !tokens.isIssuer(stated.getIssuer())) {
+                return null;
+            }
+            var _ = LoginErrors.require(tokens.verifySignature(jwt).join());
+            return roles;
+        } catch (java.text.ParseException | AuthException _) {
+            return null; // opaque, or the claim is incomplete
+        }
     }
 
     /** Verifies an ID token. One from a refresh has no verifier, and needs no nonce. */

@@ -43,6 +43,9 @@ final class ProviderSession {
 
     private boolean userInfoUsable;
 
+    /** The roles claim, if only the access token has it. */
+    private @Nullable Object accessRoles;
+
     ProviderSession(
             CodeFlow flow,
             OidcConfig config,
@@ -64,10 +67,24 @@ final class ProviderSession {
                         : idToken.getExpirationTime().toInstant();
         userInfoUsable = flow.hasUserInfo();
         claims = complete(idToken.getClaims());
+        readAccessRoles();
     }
 
     Map<String, Object> claims() {
-        return claims;
+        if (accessRoles == null || hasRoles()) {
+            return claims;
+        }
+        Map<String, Object> all = new HashMap<>(claims);
+        all.put(config.rolesClaim(), accessRoles);
+        return all;
+    }
+
+    private boolean hasRoles() {
+        return new Claims(claims).has(config.rolesClaim());
+    }
+
+    private void readAccessRoles() throws Refused {
+        accessRoles = hasRoles() ? null : flow.roles(accessToken, subject);
     }
 
     /**
@@ -94,6 +111,7 @@ final class ProviderSession {
         // First, because a rotated refresh token works only once.
         refreshToken = Objects.requireNonNullElse(issued.getRefreshToken(), token);
         accessToken = issued.getAccessToken();
+        readAccessRoles();
         if (issued.getIDToken() != null) {
             JWTClaimsSet idToken = flow.verify(issued.getIDToken(), null);
             if (!subject.equals(idToken.getSubject())) {

@@ -6,6 +6,8 @@ import io.carillon.loop.AnyThread;
 import io.carillon.pem.CaFile;
 import io.carillon.pem.PemException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -47,6 +49,10 @@ public final class RemoteService implements AutoCloseable {
         if (config.authority().isPresent()) {
             builder.sslContext(trusting(config.authority().get()));
         }
+        config.proxy()
+                .map(url -> InetSocketAddress.createUnresolved(url.getHost(), url.getPort()))
+                .map(ProxySelector::of)
+                .ifPresent(builder::proxy);
         this.client = builder.build();
     }
 

@@ -5,6 +5,7 @@ import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  * @param takeover who gets the session of a client id
  * @param failuresMax wrong passwords a minute that a user may have from one address
  * @param passwords users with passwords; empty if there are none
- * @param jwt clients with a token; empty if none are accepted
+ * @param issuers of clients' tokens; empty if none are accepted
  * @param webhook a service that decides; empty for none
  */
 public record AuthConfig(
@@ -25,7 +26,7 @@ public record AuthConfig(
         int failuresMax,
         CertificateConfig certificate,
         Optional<PasswordConfig> passwords,
-        Optional<JwtConfig> jwt,
+        List<JwtConfig> issuers,
         Optional<WebhookConfig> webhook) {
     public static final KeyGroup KEYS = new KeyGroup();
 
@@ -75,13 +76,13 @@ public record AuthConfig(
                 values.get(PasswordConfig.FAILURES_MAX),
                 CertificateConfig.from(values),
                 PasswordConfig.from(values, problems),
-                JwtKeys.from(values, problems),
+                IssuerKeys.from(values, problems),
                 WebhookConfig.from(values, problems));
     }
 
     /** True if clients can prove who they are by something other than a certificate. */
     public boolean knowsUsers() {
-        return passwords.isPresent() || jwt.isPresent() || webhook.isPresent();
+        return passwords.isPresent() || !issuers.isEmpty() || webhook.isPresent();
     }
 
     /** True if somebody who has proven to be a user can come under another's client id. */
@@ -89,6 +90,6 @@ public record AuthConfig(
         return clientId == ClientIdPolicy.ANY
                 && (passwords.isPresent()
                         || webhook.isPresent()
-                        || jwt.isPresent() && jwt.get().claims().clientId().isEmpty());
+                        || issuers.stream().anyMatch(jwt -> jwt.claims().clientId().isEmpty()));
     }
 }

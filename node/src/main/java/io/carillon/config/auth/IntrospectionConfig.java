@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param discovered the service's URL is the issuer's, whose discovery document names the endpoint
  * @param cacheMillis 0 disables the cache
  * @param outageCacheMillis how long an active token is remembered for an outage
+ * @param jwts whether signed JWTs are introspected too; empty if the operator has not chosen
  */
 public record IntrospectionConfig(
         RemoteConfig service,
@@ -28,7 +29,8 @@ public record IntrospectionConfig(
         int callsMax,
         long cacheMillis,
         long outageCacheMillis,
-        int cacheEntriesMax) {
+        int cacheEntriesMax,
+        Optional<Boolean> jwts) {
     private static final String PREFIX = "auth.jwt.introspection.";
     static final ValueType<String> ID =
             Types.text(Pattern.compile("\\S{1,1000}"), "an identifier, without spaces");
@@ -55,6 +57,13 @@ public record IntrospectionConfig(
                     ServiceUrl.TYPE,
                     "https://login.example.org/introspect",
                     "Introspection endpoint; discovered from auth.jwt.issuer unless auth.jwt.keys is set");
+
+    static final Key<Boolean> JWTS =
+            KEYS.optional(
+                    PREFIX + "jwts",
+                    Types.BOOLEAN,
+                    "true",
+                    "Also introspect signed JWTs, to reject revoked ones and to complete lightweight ones; off unless set");
 
     static final Key<Integer> CALLS_MAX =
             KEYS.of(
@@ -91,6 +100,7 @@ public record IntrospectionConfig(
         values.require(CLIENT_ID, SECRET_FILE, problems);
         values.require(SECRET_FILE, CLIENT_ID, problems);
         values.require(URL, CLIENT_ID, problems);
+        values.require(JWTS, CLIENT_ID, problems);
         if (issuer.isEmpty()) {
             values.require(CLIENT_ID, URL, problems);
         }
@@ -102,11 +112,15 @@ public record IntrospectionConfig(
                 .map(
                         id ->
                                 of(
-                                        JwtKeys.service(url.get(), values.find(JwtKeys.KEYS_CA)),
+                                        JwtKeys.service(
+                                                url.get(),
+                                                values.find(JwtKeys.KEYS_CA),
+                                                values.find(JwtKeys.PROXY)),
                                         values.find(URL).isEmpty(),
                                         id,
                                         secret.get(),
                                         values.get(CACHE) == 0 ? 0 : values.get(OUTAGE_CACHE),
+                                        values.find(JWTS),
                                         values));
     }
 
@@ -116,6 +130,7 @@ public record IntrospectionConfig(
             String clientId,
             Path secret,
             long outageCacheMillis,
+            Optional<Boolean> jwts,
             Values values) {
         return new IntrospectionConfig(
                 service,
@@ -125,6 +140,7 @@ public record IntrospectionConfig(
                 values.get(CALLS_MAX),
                 values.get(CACHE),
                 outageCacheMillis,
-                values.get(CACHE_ENTRIES));
+                values.get(CACHE_ENTRIES),
+                jwts);
     }
 }

@@ -1,9 +1,11 @@
 package io.carillon.config.auth;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Clients that show a token (JWT) as their password. Source: RFC 7519, RFC 8725.
@@ -26,7 +28,9 @@ public record JwtConfig(
         Claims claims,
         TokenRequirements requirements,
         boolean disconnectOnKeyWithdrawal,
-        Optional<IntrospectionConfig> introspection) {
+        Optional<IntrospectionConfig> introspection,
+        String userPrefix,
+        boolean readyWithoutKeys) {
 
     /** What a token means by omitting its groups. */
     public enum AbsentGroups {
@@ -40,20 +44,49 @@ public record JwtConfig(
                     "accounts\\.google\\.com|actions\\.githubusercontent\\.com|//gitlab\\.com"
                             + "|kubernetes|//oidc\\.eks\\.|container\\.googleapis\\.com|aks\\.azure\\.com");
 
+    /** Where it is configured, such as {@code auth.jwt}. */
+    public String section() {
+        return requirements.prefix().substring(0, requirements.prefix().length() - 1);
+    }
+
+    /** The full path of one of its keys. */
+    public String key(String name) {
+        return requirements.prefix() + name;
+    }
+
+    /** The accepted values of iss; empty for any. */
+    public List<String> issuerNames() {
+        return Stream.concat(issuer.stream(), requirements.issuerAliases().stream())
+                .distinct()
+                .toList();
+    }
+
+    public boolean introspectsJwts() {
+        return introspection.flatMap(IntrospectionConfig::jwts).orElse(false);
+    }
+
     /** What is allowed and probably not meant. */
     public List<String> warnings() {
-        if (!audiences.isEmpty()
-                && requirements.claims().isEmpty()
+        List<String> warnings = new ArrayList<>();
+        if (audiences.isEmpty()) {
+            warnings.add(
+                    key("audience")
+                            + " is not set: tokens issued for other services are also accepted");
+        } else if (requirements.claims().isEmpty()
                 && issuer.filter(OPEN_ISSUER.asPredicate()).isPresent()) {
-            return List.of(
-                    "any account or workload of "
-                            + issuer.orElseThrow()
-                            + " can request a token for auth.jwt.audience: set auth.jwt.requiredClaims to accept only yours");
+            warnings.add(
+                    "any account or workload of %s can request a token for %s: set %s to accept only yours"
+                            .formatted(
+                                    issuer.orElseThrow(), key("audience"), key("requiredClaims")));
         }
-        return audiences.isEmpty()
-                ? List.of(
-                        "auth.jwt.audience is not set: tokens issued for other services are also accepted")
-                : List.of();
+        if (!algorithms.isEmpty()
+                && introspection.filter(each -> each.jwts().isEmpty()).isPresent()) {
+            warnings.add(
+                    "signed JWTs are not introspected, so one that is revoked at the provider works until it expires: set "
+                            + key("introspection.jwts")
+                            + " to true, or to false to accept that");
+        }
+        return warnings;
     }
 
     /** The source of public keys. */
@@ -66,8 +99,13 @@ public record JwtConfig(
          *
          * @param refreshMillis after which it is fetched again
          * @param discovered the URL is the issuer's, whose discovery document names the key set
+         * @param tokenFile has the bearer token for both requests
          */
-        record Url(RemoteConfig service, long refreshMillis, boolean discovered)
+        record Url(
+                RemoteConfig service,
+                long refreshMillis,
+                boolean discovered,
+                Optional<Path> tokenFile)
                 implements PublicKeys {}
     }
 

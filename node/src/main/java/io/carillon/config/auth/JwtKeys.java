@@ -5,6 +5,7 @@ import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.ProxyUrl;
 import io.carillon.config.schema.ServiceUrl;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 
 /** The keys {@code auth.jwt.*}, and what must hold between them. */
 public final class JwtKeys {
-    private static final String PREFIX = "auth.jwt.";
+    public static final String SECTION = "auth.jwt";
+    private static final String PREFIX = SECTION + ".";
     private static final long FETCH_TIMEOUT_MILLIS = 5_000;
     static final List<String> PUBLIC_KEY_ALGORITHMS =
             List.of(
@@ -91,6 +93,20 @@ public final class JwtKeys {
                     "issuer-ca.pem",
                     "CA certificates (PEM) for the identity provider; defaults to the Java trust store");
 
+    static final Key<Path> KEYS_TOKEN =
+            KEYS.optional(
+                    PREFIX + "keysTokenFile",
+                    Types.PATH,
+                    "issuer-token",
+                    "File containing a bearer token for discovery and the JWKS URL, as Kubernetes requires");
+
+    static final Key<URI> PROXY =
+            KEYS.optional(
+                    PREFIX + "proxy",
+                    ProxyUrl.TYPE,
+                    "http://proxy.example.org:3128",
+                    "Forward proxy for all requests to the identity provider");
+
     static final Key<Long> KEYS_REFRESH =
             KEYS.of(
                     PREFIX + "keysRefresh",
@@ -155,6 +171,15 @@ public final class JwtKeys {
     static final Key<String> USER_CLAIM =
             KEYS.of(PREFIX + "userClaim", CLAIM, "sub", "Claim that contains the user name");
 
+    static final Key<String> USER_PREFIX =
+            KEYS.optional(
+                    PREFIX + "userPrefix",
+                    Types.text(
+                            Pattern.compile("[\\w.:@-]{1,64}"),
+                            "1 to 64 letters, digits or . : @ _ -"),
+                    "partner-",
+                    "Prepended to each user name, to keep this issuer's users apart from others");
+
     static final Key<String> CLIENT_ID_CLAIM =
             KEYS.optional(
                     PREFIX + "clientIdClaim",
@@ -196,7 +221,8 @@ public final class JwtKeys {
     private JwtKeys() {}
 
     /** Empty if nothing can verify tokens. */
-    static Optional<JwtConfig> from(Values values, Problems problems) {
+    static Optional<JwtConfig> from(String section, Values values, Problems problems) {
+        values.require(REQUIREMENTS.aliases, ISSUER, problems);
         Optional<URI> issuer = discoveryUrl(values);
         Optional<IntrospectionConfig> introspection =
                 IntrospectionConfig.from(values, issuer, problems);
@@ -233,9 +259,11 @@ public final class JwtKeys {
                                 values.get(ABSENT_GROUPS),
                                 values.find(PUBLISH_CLAIM),
                                 values.find(SUBSCRIBE_CLAIM)),
-                        REQUIREMENTS.read(values),
+                        REQUIREMENTS.read(section + ".", values),
                         values.get(DISCONNECT_ON_KEY_WITHDRAWAL),
-                        introspection));
+                        introspection,
+                        values.find(USER_PREFIX).orElse(""),
+                        values.get(READY_WITHOUT_KEYS)));
     }
 
     private static PublicKeys publicKeys(String place, Values values) {
@@ -246,11 +274,14 @@ public final class JwtKeys {
 
     private static PublicKeys keysAt(URI url, boolean discovered, Values values) {
         return new PublicKeys.Url(
-                service(url, values.find(KEYS_CA)), values.get(KEYS_REFRESH), discovered);
+                service(url, values.find(KEYS_CA), values.find(PROXY)),
+                values.get(KEYS_REFRESH),
+                discovered,
+                values.find(KEYS_TOKEN));
     }
 
-    static RemoteConfig service(URI url, Optional<Path> ca) {
-        return new RemoteConfig(url, ca, FETCH_TIMEOUT_MILLIS);
+    static RemoteConfig service(URI url, Optional<Path> ca, Optional<URI> proxy) {
+        return new RemoteConfig(url, ca, FETCH_TIMEOUT_MILLIS, ServiceUrl.TYPE, proxy);
     }
 
     /** The issuer, if it is a URL and public keys are needed but not configured. */
@@ -293,7 +324,7 @@ public final class JwtKeys {
     private static void checkFiles(Values values, Problems problems) {
         Optional<Path> keysFile = values.find(PUBLIC_KEYS).filter(at -> !isUrl(at)).map(Path::of);
         keysFile.ifPresent(file -> values.requireReadable(PUBLIC_KEYS.path(), file, problems));
-        for (Key<Path> key : List.of(KEYS_CA, SECRET_FILE)) {
+        for (Key<Path> key : List.of(KEYS_CA, KEYS_TOKEN, SECRET_FILE)) {
             values.file(key, problems);
         }
     }

@@ -3,6 +3,7 @@ package io.carillon.config.auth;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.ProxyUrl;
 import io.carillon.config.schema.ServiceUrl;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
@@ -10,6 +11,7 @@ import io.carillon.config.schema.Values;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +64,13 @@ public record OidcConfig(
                     Types.PATH,
                     "issuer-ca.pem",
                     "CA certificates (PEM) for the provider; defaults to the Java trust store");
+
+    static final Key<URI> PROXY =
+            KEYS.optional(
+                    PREFIX + "proxy",
+                    ProxyUrl.TYPE,
+                    "http://proxy.example.org:3128",
+                    "Forward proxy for all requests to the provider");
 
     static final Key<String> CLIENT_ID =
             KEYS.optional(
@@ -119,6 +128,13 @@ public record OidcConfig(
                     "false",
                     "Also accept opaque bearer tokens, by introspection with the console's client ID and secret");
 
+    static final Key<Boolean> INTROSPECT_JWTS =
+            KEYS.of(
+                    PREFIX + "introspectJwts",
+                    Types.BOOLEAN,
+                    "false",
+                    "With introspection, also introspect bearer tokens that are signed JWTs");
+
     static final Key<List<String>> USER_CLAIMS =
             KEYS.of(
                     PREFIX + "userClaims",
@@ -153,7 +169,7 @@ public record OidcConfig(
     public static Optional<OidcConfig> from(Values values, Problems problems) {
         check(values, problems);
         return values.find(ISSUER)
-                .map(url -> JwtKeys.service(url, values.find(CA)))
+                .map(url -> JwtKeys.service(url, values.find(CA), values.find(PROXY)))
                 .map(
                         issuer ->
                                 new OidcConfig(
@@ -165,13 +181,13 @@ public record OidcConfig(
                                         values.get(ROLES_CLAIM),
                                         values.find(ROLES_SEPARATOR),
                                         roles(values),
-                                        deviceAudiences(issuer.url(), values, problems)));
+                                        deviceAudiences(tokens(issuer, values), values, problems)));
     }
 
     private static void check(Values values, Problems problems) {
         values.file(CA, problems);
         values.file(SECRET_FILE, problems);
-        for (Key<?> key : List.of(CA, CLIENT_ID, AUDIENCE, ROLES)) {
+        for (Key<?> key : List.of(CA, PROXY, CLIENT_ID, AUDIENCE, ROLES)) {
             values.require(key, ISSUER, problems);
         }
         values.require(ISSUER, ROLES, problems);
@@ -182,6 +198,10 @@ public record OidcConfig(
             values.require(INTROSPECTION, AUDIENCE, problems);
         } else {
             values.require(CLIENT_ID, REDIRECT_URL, problems);
+            if (values.get(INTROSPECT_JWTS)) {
+                problems.add(
+                        INTROSPECT_JWTS.path() + " needs " + INTROSPECTION.path() + " set to true");
+            }
         }
         if (!values.isGiven(CLIENT_ID.path())) {
             values.require(ISSUER, AUDIENCE, problems);
@@ -198,12 +218,18 @@ public record OidcConfig(
                                                 .map(
                                                         secret ->
                                                                 IntrospectionConfig.of(
-                                                                        issuer, true, id, secret, 0,
+                                                                        issuer,
+                                                                        true,
+                                                                        id,
+                                                                        secret,
+                                                                        0,
+                                                                        values.find(
+                                                                                INTROSPECT_JWTS),
                                                                         values)));
         return new JwtConfig(
                 Optional.of(
                         new JwtConfig.PublicKeys.Url(
-                                issuer, values.get(JwtKeys.KEYS_REFRESH), true)),
+                                issuer, values.get(JwtKeys.KEYS_REFRESH), true, Optional.empty())),
                 Optional.empty(),
                 JwtKeys.PUBLIC_KEY_ALGORITHMS,
                 Optional.of(issuer.url().toString()),
@@ -217,9 +243,11 @@ public record OidcConfig(
                         JwtConfig.AbsentGroups.NONE,
                         Optional.empty(),
                         Optional.empty()),
-                REQUIREMENTS.read(values),
+                REQUIREMENTS.read(PREFIX, values),
                 true,
-                introspection);
+                introspection,
+                "",
+                true);
     }
 
     private static Optional<Console> console(Values values) {
@@ -250,23 +278,27 @@ public record OidcConfig(
     }
 
     /** If devices can have the same issuer, only the audience distinguishes their tokens. */
-    private static List<String> deviceAudiences(URI issuer, Values values, Problems problems) {
-        boolean sameIssuer =
-                values.find(JwtKeys.ISSUER)
-                        .map(issuer.toString()::equals)
-                        .orElse(
-                                values.isGiven(JwtKeys.PUBLIC_KEYS.path())
-                                        || values.isGiven(IntrospectionConfig.CLIENT_ID.path()));
-        List<String> admins = values.find(AUDIENCE).orElse(List.of());
-        if (!sameIssuer || admins.isEmpty()) {
-            return List.of();
+    private static List<String> deviceAudiences(
+            JwtConfig admins, Values values, Problems problems) {
+        List<String> audiences = new ArrayList<>();
+        for (JwtConfig devices : IssuerKeys.from(values, new Problems(false))) {
+            boolean sameIssuer =
+                    devices.issuer().isPresent()
+                            ? !Collections.disjoint(devices.issuerNames(), admins.issuerNames())
+                            : devices.keys().isPresent() || devices.introspection().isPresent();
+            if (!sameIssuer || admins.audiences().isEmpty()) {
+                continue;
+            }
+            if (devices.audiences().isEmpty()
+                    || !Collections.disjoint(devices.audiences(), admins.audiences())) {
+                problems.add(
+                        values.origin(AUDIENCE.path()),
+                        "a device's token could be used as an admin token: set "
+                                + devices.key("audience")
+                                + " and admin.oidc.audience to different values");
+            }
+            audiences.addAll(devices.audiences());
         }
-        List<String> devices = values.find(JwtKeys.AUDIENCE).orElse(List.of());
-        if (devices.isEmpty() || !Collections.disjoint(devices, admins)) {
-            problems.add(
-                    values.origin(AUDIENCE.path()),
-                    "a device's token could be used as an admin token: set auth.jwt.audience and admin.oidc.audience to different values");
-        }
-        return devices;
+        return List.copyOf(audiences);
     }
 }

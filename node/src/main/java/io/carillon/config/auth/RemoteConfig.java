@@ -11,8 +11,18 @@ import java.util.Optional;
  * @param authority PEM file of who signs its certificate; empty for those that Java knows
  * @param timeoutMillis for a whole answer
  * @param type decides what is secret in its URLs
+ * @param proxy the forward proxy for all requests
  */
-public record RemoteConfig(URI url, Optional<Path> authority, long timeoutMillis, ServiceUrl type) {
+public record RemoteConfig(
+        URI url,
+        Optional<Path> authority,
+        long timeoutMillis,
+        ServiceUrl type,
+        Optional<URI> proxy) {
+    public RemoteConfig(URI url, Optional<Path> authority, long timeoutMillis, ServiceUrl type) {
+        this(url, authority, timeoutMillis, type, Optional.empty());
+    }
+
     public RemoteConfig(URI url, Optional<Path> authority, long timeoutMillis) {
         this(url, authority, timeoutMillis, ServiceUrl.TYPE);
     }

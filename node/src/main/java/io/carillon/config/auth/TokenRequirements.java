@@ -17,27 +17,35 @@ import java.util.regex.Pattern;
  * @param prefix of the configuration keys, for messages
  * @param claims the accepted values by claim; none if the claim only has to be present
  * @param ignoredClaims are read as absent
+ * @param issuerAliases further accepted values of iss
  */
 public record TokenRequirements(
         String prefix,
         Map<String, List<String>> claims,
         List<String> scopes,
         List<String> types,
-        List<String> ignoredClaims) {
+        List<String> ignoredClaims,
+        List<String> issuerAliases) {
     /** The same keys exist for clients and for administrators. */
     static final class Keys {
-        private final String prefix;
+        final Key<List<String>> aliases;
         private final Key<List<String>> claims;
         private final Key<List<String>> scopes;
         private final Key<List<String>> types;
         private final Key<List<String>> ignored;
 
         Keys(KeyGroup keys, String prefix) {
-            this.prefix = prefix;
+
             ValueType<List<String>> names =
                     Types.list(
                             Types.text(
                                     Pattern.compile("[^\\s,]{1,200}"), "a name, without spaces"));
+            aliases =
+                    keys.optional(
+                            prefix + "issuerAliases",
+                            names,
+                            "https://login.example.org/v1",
+                            "Further accepted values of the iss claim, for tokens that are signed with the same keys");
             claims =
                     keys.optional(
                             prefix + "requiredClaims",
@@ -68,7 +76,7 @@ public record TokenRequirements(
                             "Top-level claims to treat as absent, so that their restrictions are not enforced");
         }
 
-        TokenRequirements read(Values values) {
+        TokenRequirements read(String prefix, Values values) {
             Map<String, List<String>> accepted = new TreeMap<>();
             for (String entry : values.find(claims).orElse(List.of())) {
                 String[] parts = entry.split("=", 2);
@@ -83,7 +91,8 @@ public record TokenRequirements(
                     accepted,
                     values.find(scopes).orElse(List.of()),
                     values.find(types).orElse(List.of()),
-                    values.find(ignored).orElse(List.of()));
+                    values.find(ignored).orElse(List.of()),
+                    values.find(aliases).orElse(List.of()));
         }
     }
 }

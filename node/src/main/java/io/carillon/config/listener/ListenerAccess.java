@@ -152,8 +152,9 @@ public record ListenerAccess(
                         .map(PasswordConfig::new)
                         .or(global::passwords)
                         .filter(_ -> checksPasswords()),
-                global.jwt()
-                        .filter(_ -> offers(LoginMethod.JWT) || offers(LoginMethod.INTROSPECTION)),
+                offers(LoginMethod.JWT) || offers(LoginMethod.INTROSPECTION)
+                        ? global.issuers()
+                        : List.of(),
                 global.webhook().filter(_ -> offers(LoginMethod.WEBHOOK)));
     }
 

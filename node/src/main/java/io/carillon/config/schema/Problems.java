@@ -21,7 +21,7 @@ public final class Problems {
     }
 
     /** Whether a missing file is a problem. */
-    boolean checksFiles() {
+    public boolean checksFiles() {
         return checksFiles;
     }
 

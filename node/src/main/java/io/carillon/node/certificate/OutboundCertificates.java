@@ -61,14 +61,12 @@ public final class OutboundCertificates {
         connectors.listen(() -> Thread.startVirtualThread(() -> follow(connectors))); // reads files
         follow(connectors);
         config.auth().webhook().ifPresent(webhook -> watch("auth.http", webhook.service()));
-        if (config.auth().jwt().flatMap(JwtConfig::keys).orElse(null)
-                instanceof JwtConfig.PublicKeys.Url url) {
-            watch("auth.jwt", url.service());
-        } else {
-            config.auth()
-                    .jwt()
-                    .flatMap(JwtConfig::introspection)
-                    .ifPresent(opaque -> watch("auth.jwt", opaque.service()));
+        for (JwtConfig jwt : config.auth().issuers()) {
+            if (jwt.keys().orElse(null) instanceof JwtConfig.PublicKeys.Url url) {
+                watch(jwt.section(), url.service());
+            } else {
+                jwt.introspection().ifPresent(opaque -> watch(jwt.section(), opaque.service()));
+            }
         }
         config.admin().oidc().ifPresent(oidc -> watch("admin.oidc", oidc.issuer()));
     }

@@ -48,8 +48,8 @@ final class IntrospectionOutageTest {
                                 "auth.jwt.introspection.clientSecretFile="
                                         + Files.writeString(folder.resolve("secret"), "s"))
                         .auth()
-                        .jwt()
-                        .orElseThrow();
+                        .issuers()
+                        .getFirst();
         return new TokenVerifier(config, () -> now, Optional.empty(), () -> {});
     }
 }

@@ -91,8 +91,8 @@ final class ClaimCorruptionTest {
                                 "auth.jwt.secretFile="
                                         + Files.writeString(folder.resolve("secret"), SECRET))
                         .auth()
-                        .jwt()
-                        .orElseThrow();
+                        .issuers()
+                        .getFirst();
         TokenRules rules = new TokenRules(config, "blocked"::equals);
         Map<String, Object> valid =
                 new TreeMap<>(

@@ -79,30 +79,39 @@ final class TokenCheckTest {
 
     private static TokenCheck open(Path keys, Path secret, String... algorithms) throws Exception {
         return new TokenCheck(
-                new JwtConfig(
-                        Optional.of(new PublicKeys.File(keys)),
-                        Optional.of(secret),
-                        List.of(algorithms),
-                        Optional.of(TokenIssuer.NAME),
-                        List.of("other", TokenIssuer.AUDIENCE),
-                        30,
-                        new JwtConfig.Claims(
-                                "sub",
-                                Optional.of("client_id"),
-                                Optional.of("realm.roles"),
+                List.of(
+                        new TokenVerifier(
+                                new JwtConfig(
+                                        Optional.of(new PublicKeys.File(keys)),
+                                        Optional.of(secret),
+                                        List.of(algorithms),
+                                        Optional.of(TokenIssuer.NAME),
+                                        List.of("other", TokenIssuer.AUDIENCE),
+                                        30,
+                                        new JwtConfig.Claims(
+                                                "sub",
+                                                Optional.of("client_id"),
+                                                Optional.of("realm.roles"),
+                                                Optional.empty(),
+                                                JwtConfig.AbsentGroups.NONE,
+                                                Optional.of("https://example.org/publish"),
+                                                Optional.empty()),
+                                        new TokenRequirements(
+                                                "auth.jwt.",
+                                                Map.of(),
+                                                List.of(),
+                                                List.of(),
+                                                List.of(),
+                                                List.of()),
+                                        false,
+                                        Optional.empty(),
+                                        "",
+                                        false),
+                                InstantSource.system(),
                                 Optional.empty(),
-                                JwtConfig.AbsentGroups.NONE,
-                                Optional.of("https://example.org/publish"),
-                                Optional.empty()),
-                        new TokenRequirements(
-                                "auth.jwt.", Map.of(), List.of(), List.of(), List.of()),
-                        false,
-                        Optional.empty()),
-                InstantSource.system(),
+                                () -> {})),
                 new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
-                Optional.empty(),
-                _ -> false,
-                () -> {});
+                _ -> false);
     }
 
     @AfterEach

@@ -44,30 +44,39 @@ class TokenFuzzTest {
             Files.write(secret, SECRET);
             TokenCheck check =
                     new TokenCheck(
-                            new JwtConfig(
-                                    Optional.empty(),
-                                    Optional.of(secret),
-                                    List.of("HS256"),
-                                    Optional.empty(),
-                                    List.of(),
-                                    0,
-                                    new JwtConfig.Claims(
-                                            "sub",
+                            List.of(
+                                    new TokenVerifier(
+                                            new JwtConfig(
+                                                    Optional.empty(),
+                                                    Optional.of(secret),
+                                                    List.of("HS256"),
+                                                    Optional.empty(),
+                                                    List.of(),
+                                                    0,
+                                                    new JwtConfig.Claims(
+                                                            "sub",
+                                                            Optional.empty(),
+                                                            Optional.of("a.groups"),
+                                                            Optional.empty(),
+                                                            JwtConfig.AbsentGroups.NONE,
+                                                            Optional.of("publish"),
+                                                            Optional.of("subscribe")),
+                                                    new TokenRequirements(
+                                                            "auth.jwt.",
+                                                            Map.of(),
+                                                            List.of(),
+                                                            List.of(),
+                                                            List.of(),
+                                                            List.of()),
+                                                    false,
+                                                    Optional.empty(),
+                                                    "",
+                                                    false),
+                                            InstantSource.system(),
                                             Optional.empty(),
-                                            Optional.of("a.groups"),
-                                            Optional.empty(),
-                                            JwtConfig.AbsentGroups.NONE,
-                                            Optional.of("publish"),
-                                            Optional.of("subscribe")),
-                                    new TokenRequirements(
-                                            "auth.jwt.", Map.of(), List.of(), List.of(), List.of()),
-                                    false,
-                                    Optional.empty()),
-                            InstantSource.system(),
+                                            () -> {})),
                             new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()),
-                            Optional.empty(),
-                            _ -> false,
-                            () -> {});
+                            _ -> false);
             Files.delete(secret);
             return check;
         } catch (IOException e) {

@@ -96,8 +96,8 @@ final class TokenPolicyTest {
         JwtConfig config =
                 Configs.read("", "auth.jwt.issuer=http://127.0.0.1", "auth.jwt." + setting)
                         .auth()
-                        .jwt()
-                        .orElseThrow();
+                        .issuers()
+                        .getFirst();
         JWTClaimsSet claims =
                 JWTClaimsSet.parse(("{'sub':'ann','exp':1," + members + "}").replace('\'', '"'));
         return new TokenRules(config, _ -> false)
