@@ -9,8 +9,10 @@ import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Principal;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ public final class Principals {
 
     private static final String CLAIMED_GROUP = FACT + "g";
     private static final String LISTENER = FACT + "l";
+    private static final String ATTRIBUTE = FACT + "a";
     private static final String TOKEN_FILTERS = FACT + "t";
     private static final String TOKEN_TOO_LARGE = FACT + "x";
 
@@ -99,6 +102,9 @@ public final class Principals {
             facts.add(STORED_GROUPS);
             client.grant().groups().forEach(group -> facts.add(CLAIMED_GROUP + group));
         }
+        client.grant()
+                .attributes()
+                .forEach((name, value) -> facts.add(ATTRIBUTE + name + "=" + value));
         if (client.proof().isPassword() && access.accounts().hasPassword(client)) {
             facts.add(PASSWORD);
         }
@@ -132,10 +138,14 @@ public final class Principals {
         Set<String> facts = principal.groups();
         Set<String> groups = new HashSet<>();
         String listener = "";
+        Map<String, String> attributes = new HashMap<>();
         List<TopicFilter> readable = null;
         for (String fact : facts) {
             if (fact.startsWith(CLAIMED_GROUP)) {
                 groups.add(fact.substring(CLAIMED_GROUP.length()));
+            } else if (fact.startsWith(ATTRIBUTE) && fact.contains("=")) {
+                String[] pair = fact.substring(ATTRIBUTE.length()).split("=", 2);
+                attributes.put(pair[0], pair[1]);
             } else if (fact.startsWith(LISTENER)) {
                 listener = fact.substring(LISTENER.length());
             } else if (fact.startsWith(TOKEN_FILTERS)) {
@@ -150,7 +160,7 @@ public final class Principals {
                 null,
                 NO_ADDRESS,
                 listener,
-                new Grant(groups, null, readable, null),
+                new Grant(groups, null, readable, null, attributes),
                 new PastLogin(principal.userName() == null, facts.contains(PASSWORD)));
     }
 

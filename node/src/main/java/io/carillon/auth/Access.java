@@ -182,14 +182,11 @@ public final class Access {
     }
 
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return !isStreamTopic(topic) && authorizer.mayPublish(identity, topic, qos, retain);
+        return whyPublish(identity, topic, qos, retain).allowed();
     }
 
     public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        StreamFilter stream = asReplay(filter);
-        return stream == null
-                ? authorizer.maySubscribe(identity, filter, qos)
-                : whyReplay(identity, stream, qos).allowed();
+        return whySubscribe(identity, filter, qos).allowed();
     }
 
     /** Whether the client may get a message of that topic, however it subscribed. */
@@ -213,33 +210,34 @@ public final class Access {
                 ? new AccessDecision(
                         false,
                         "$stream/ is reserved for reading streams; publish to a topic that the stream stores")
-                : authorizer.whyPublish(identity, topic, qos, retain);
+                : authorizer.decide(identity, new Operation.Publish(topic, qos, retain));
     }
 
     /** Why {@link #maySubscribe} answers as it does. */
     public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         StreamFilter stream = asReplay(filter);
         return stream == null
-                ? authorizer.whySubscribe(identity, filter, qos)
+                ? authorizer.decide(identity, new Operation.Subscribe(filter, qos))
                 : whyReplay(identity, stream, qos);
     }
 
     /** Whether the client may read that history. Each message also needs {@link #mayReceive}. */
     public AccessDecision whyReplay(Identity identity, StreamFilter filter, QoS qos) {
-        return authorizer.whyReplay(identity, filter.canonical(), qos);
+        return authorizer.decide(identity, new Operation.Replay(filter.canonical(), qos));
     }
 
     public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return authorizer.whyReceive(identity, topic);
+        return authorizer.decide(identity, new Operation.Receive(topic));
     }
 
     public AccessDecision whyConnect(Identity identity) {
-        return authorizer.whyConnect(identity);
+        return authorizer.decide(identity, new Operation.Connect());
     }
 
     public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
         StreamFilter stream = asReplay(filter);
-        return authorizer.whyUnsubscribe(identity, stream == null ? filter : stream.canonical());
+        return authorizer.decide(
+                identity, new Operation.Unsubscribe(stream == null ? filter : stream.canonical()));
     }
 
     public boolean filtersDeliveries(Identity identity) {

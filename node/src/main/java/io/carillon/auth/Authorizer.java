@@ -13,18 +13,18 @@ import java.util.Set;
  */
 @AnyThread
 public interface Authorizer {
-    /** Whether the client may publish there. */
-    boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain);
+    AccessDecision decide(Identity identity, Operation operation);
 
-    /** Whether the client may subscribe to that. */
-    boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos);
+    default boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+        return decide(identity, new Operation.Publish(topic, qos, retain)).allowed();
+    }
 
-    /**
-     * Whether the client may get a message of that topic. Checked for subscriptions that predate
-     * the rules, and for all if {@link #filtersDeliveries}.
-     */
+    default boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+        return decide(identity, new Operation.Subscribe(filter, qos)).allowed();
+    }
+
     default boolean mayReceive(Identity identity, Topic topic) {
-        return maySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
+        return decide(identity, new Operation.Receive(topic)).allowed();
     }
 
     /**
@@ -37,38 +37,6 @@ public interface Authorizer {
     /** True if there is nothing that the client may not do, until the generation changes. */
     default boolean allowsAll(Identity identity) {
         return false;
-    }
-
-    /** What {@link #mayPublish} answers, and why; for people. */
-    default AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return new AccessDecision(mayPublish(identity, topic, qos, retain), "");
-    }
-
-    /** What {@link #maySubscribe} answers, and why; for people. */
-    default AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return new AccessDecision(maySubscribe(identity, filter, qos), "");
-    }
-
-    /** What {@link #mayReceive} returns, and why. */
-    default AccessDecision whyReceive(Identity identity, Topic topic) {
-        return whySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
-    }
-
-    /**
-     * Whether the client may read {@code $stream/NAME/FILTER}, which an ACL must grant explicitly.
-     */
-    default AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        return whySubscribe(identity, filter, qos);
-    }
-
-    /** Whether an authenticated client may connect. */
-    default AccessDecision whyConnect(Identity identity) {
-        return AccessDecision.UNRESTRICTED;
-    }
-
-    /** Whether the client may remove that subscription. */
-    default AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        return AccessDecision.UNRESTRICTED;
     }
 
     /** True if a granted subscription may match topics that the client must not receive. */
@@ -93,18 +61,8 @@ public interface Authorizer {
     Authorizer ALLOW_ALL =
             new Authorizer() {
                 @Override
-                public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-                    return true;
-                }
-
-                @Override
-                public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-                    return true;
-                }
-
-                @Override
-                public boolean mayReceive(Identity identity, Topic topic) {
-                    return true;
+                public AccessDecision decide(Identity identity, Operation operation) {
+                    return AccessDecision.UNRESTRICTED;
                 }
 
                 @Override

@@ -9,12 +9,11 @@ import io.carillon.mqtt.packet.Topic;
 @AnyThread
 public record DelayedAuthorizer(Authorizer rules) implements ForwardingAuthorizer {
     @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return rules.mayPublish(identity, DelayedTopic.targetOf(topic), qos, retain);
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return rules.whyPublish(identity, DelayedTopic.targetOf(topic), qos, retain);
+    public AccessDecision decide(Identity identity, Operation operation) {
+        return rules.decide(
+                identity,
+                operation instanceof Operation.Publish(Topic topic, QoS qos, boolean retain)
+                        ? new Operation.Publish(DelayedTopic.targetOf(topic), qos, retain)
+                        : operation);
     }
 }

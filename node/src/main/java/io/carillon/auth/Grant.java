@@ -3,6 +3,7 @@ package io.carillon.auth;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,8 @@ public record Grant(
         Set<String> groups,
         @Nullable List<TopicFilter> publish,
         @Nullable List<TopicFilter> subscribe,
-        @Nullable Instant expiry) {
+        @Nullable Instant expiry,
+        Map<String, String> attributes) {
     /**
      * Begins the pseudo-groups in which the broker records a login. No credential can claim one.
      */
@@ -38,10 +40,24 @@ public record Grant(
                         .collect(Collectors.toUnmodifiableSet());
         publish = publish == null ? null : List.copyOf(publish);
         subscribe = subscribe == null ? null : List.copyOf(subscribe);
+        attributes = Map.copyOf(attributes);
+    }
+
+    public Grant(
+            Set<String> groups,
+            @Nullable List<TopicFilter> publish,
+            @Nullable List<TopicFilter> subscribe,
+            @Nullable Instant expiry) {
+        this(groups, publish, subscribe, expiry, Map.of());
+    }
+
+    public Grant withAttributes(Map<String, String> others) {
+        return new Grant(groups, publish, subscribe, expiry, others);
     }
 
     /** True if at most the expiry differs. */
     public boolean hasPermissionsOf(Grant other) {
-        return equals(new Grant(other.groups, other.publish, other.subscribe, expiry));
+        return equals(
+                new Grant(other.groups, other.publish, other.subscribe, expiry, other.attributes));
     }
 }

@@ -1,13 +1,10 @@
 package io.carillon.auth;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicScope;
 import io.carillon.topic.TopicSets;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps clients to the topics of their {@link Grant}, if it names some, and beyond that to the
@@ -15,57 +12,31 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
-
     @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return holds(identity.grant().publish(), topic.name())
-                && rules.mayPublish(identity, topic, qos, retain);
-    }
-
-    @Override
-    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return holdsAll(identity.grant().subscribe(), filter)
-                && rules.maySubscribe(identity, filter, qos);
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        return holds(identity.grant().subscribe(), topic.name())
-                && rules.mayReceive(identity, topic);
+    public AccessDecision decide(Identity identity, Operation operation) {
+        List<TopicFilter> granted =
+                operation instanceof Operation.Publish
+                        ? identity.grant().publish()
+                        : identity.grant().subscribe();
+        boolean covered =
+                granted == null
+                        || switch (operation) {
+                            case Operation.Publish _, Operation.Receive _ ->
+                                    holds(granted, operation.pattern());
+                            case Operation.Subscribe _, Operation.Replay _ ->
+                                    holdsAll(granted, operation.pattern());
+                            case Operation.Connect _, Operation.Unsubscribe _ -> true;
+                        };
+        return covered
+                ? rules.decide(identity, operation)
+                : AccessDecision.byRule(
+                        false, () -> "the client's token is for " + granted + " only");
     }
 
     @Override
     public boolean allowsAll(Identity identity) {
         Grant grant = identity.grant();
         return grant.publish() == null && grant.subscribe() == null && rules.allowsAll(identity);
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        List<TopicFilter> granted = identity.grant().publish();
-        return holds(granted, topic.name())
-                ? rules.whyPublish(identity, topic, qos, retain)
-                : beyond(granted);
-    }
-
-    @Override
-    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        List<TopicFilter> granted = identity.grant().subscribe();
-        return holdsAll(granted, filter)
-                ? rules.whySubscribe(identity, filter, qos)
-                : beyond(granted);
-    }
-
-    @Override
-    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        List<TopicFilter> granted = identity.grant().subscribe();
-        return holdsAll(granted, filter) ? rules.whyReplay(identity, filter, qos) : beyond(granted);
-    }
-
-    @Override
-    public AccessDecision whyReceive(Identity identity, Topic topic) {
-        List<TopicFilter> granted = identity.grant().subscribe();
-        return holds(granted, topic.name()) ? rules.whyReceive(identity, topic) : beyond(granted);
     }
 
     @Override
@@ -79,10 +50,7 @@ public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
                                 .map(each -> allowed.intersect(TopicScope.of(each.pattern()))));
     }
 
-    private static boolean holds(@Nullable List<TopicFilter> granted, String topic) {
-        if (granted == null) {
-            return true;
-        }
+    private static boolean holds(List<TopicFilter> granted, String topic) {
         for (TopicFilter filter : granted) {
             if (TopicSets.matches(filter.pattern(), topic)) {
                 return true;
@@ -91,18 +59,11 @@ public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
         return false;
     }
 
-    private static boolean holdsAll(@Nullable List<TopicFilter> granted, TopicFilter filter) {
-        if (granted == null) {
-            return true;
-        }
+    private static boolean holdsAll(List<TopicFilter> granted, String pattern) {
         int levelsMax = 0;
         for (TopicFilter each : granted) {
             levelsMax = Math.max(levelsMax, TopicSets.levels(each.pattern()));
         }
-        return TopicSets.all(filter.pattern(), levelsMax, topic -> holds(granted, topic));
-    }
-
-    private static AccessDecision beyond(@Nullable List<TopicFilter> granted) {
-        return new AccessDecision(false, "the client's token is for " + granted + " only");
+        return TopicSets.all(pattern, levelsMax, topic -> holds(granted, topic));
     }
 }

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ public record Identity(
         Set<String> all = new HashSet<>(stored);
         all.addAll(grant.groups());
         return all;
+    }
+
+    /** The attributes of its stored user override those from its credentials. */
+    public Map<String, String> attributes() {
+        return Attributes.merge(account.attributes(), grant.attributes());
     }
 
     public static Identity anonymous(Login login) {

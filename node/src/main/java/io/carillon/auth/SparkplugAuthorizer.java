@@ -18,30 +18,17 @@ public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthori
             new AccessDecision(false, "only the broker publishes Sparkplug certificates");
 
     @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return SparkplugTopics.originalOf(topic) == null
-                && rules.mayPublish(identity, topic, qos, retain);
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return SparkplugTopics.originalOf(topic) == null
-                ? rules.whyPublish(identity, topic, qos, retain)
-                : BROKER_ONLY;
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        return mayReadOriginal(identity, topic) && rules.mayReceive(identity, topic);
-    }
-
-    @Override
-    public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return mayReadOriginal(identity, topic)
-                ? rules.whyReceive(identity, topic)
-                : new AccessDecision(
-                        false,
-                        "it may not read the original, " + SparkplugTopics.originalOf(topic));
+    public AccessDecision decide(Identity identity, Operation operation) {
+        if (operation instanceof Operation.Publish publish
+                && SparkplugTopics.originalOf(publish.topic()) != null) {
+            return BROKER_ONLY;
+        }
+        if (operation instanceof Operation.Receive(Topic topic)
+                && !mayReadOriginal(identity, topic)) {
+            return new AccessDecision(
+                    false, "it may not read the original, " + SparkplugTopics.originalOf(topic));
+        }
+        return rules.decide(identity, operation);
     }
 
     @Override

@@ -40,10 +40,11 @@ final class GrantedTopicsTest {
         assertFalse(all.maySubscribe(limited, TopicFilter.of("+/#"), QoS.AT_MOST_ONCE));
         assertEquals(
                 new AccessDecision(false, "the client's token is for [a/+] only"),
-                all.whyPublish(limited, topic("b"), QoS.AT_MOST_ONCE, false));
+                all.decide(limited, new Operation.Publish(topic("b"), QoS.AT_MOST_ONCE, false)));
         assertEquals(
                 new AccessDecision(false, "the client's token is for [b, b/+/#] only"),
-                all.whySubscribe(limited, TopicFilter.of("#"), QoS.AT_MOST_ONCE));
+                all.decide(
+                        limited, new Operation.Subscribe(TopicFilter.of("#"), QoS.AT_MOST_ONCE)));
     }
 
     @Test
@@ -51,14 +52,8 @@ final class GrantedTopicsTest {
         Authorizer nothing =
                 new Authorizer() {
                     @Override
-                    public boolean mayPublish(
-                            Identity identity, Topic topic, QoS qos, boolean retain) {
-                        return false;
-                    }
-
-                    @Override
-                    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-                        return false;
+                    public AccessDecision decide(Identity identity, Operation operation) {
+                        return new AccessDecision(false, "");
                     }
 
                     @Override

@@ -1,6 +1,7 @@
 package io.carillon.net;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AccountCheck;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
@@ -10,10 +11,9 @@ import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
+import io.carillon.auth.Operation;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import java.net.SocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,21 +118,6 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck, A
         };
     }
 
-    @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return !topic.name().startsWith(forbidden);
-    }
-
-    @Override
-    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return !filter.pattern().startsWith("secret/") && qos.level() <= maximumQos.level();
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        return !topic.name().startsWith(withheld);
-    }
-
     /** From now on nobody gets these topics, whatever the subscriptions. */
     void withhold(String start) {
         withheld = start;
@@ -142,5 +127,20 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck, A
     @Override
     public long generation() {
         return generation;
+    }
+
+    @Override
+    public AccessDecision decide(Identity identity, Operation operation) {
+        String topic = operation.pattern();
+        boolean allowed =
+                switch (operation) {
+                    case Operation.Publish _ -> !topic.startsWith(forbidden);
+                    case Operation.Receive _ -> !topic.startsWith(withheld);
+                    case Operation.Subscribe request ->
+                            !topic.startsWith("secret/")
+                                    && request.qos().level() <= maximumQos.level();
+                    case Operation.Replay _, Operation.Connect _, Operation.Unsubscribe _ -> true;
+                };
+        return new AccessDecision(allowed, "");
     }
 }

@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -178,65 +176,19 @@ public final class AclFile implements Authorizer {
         }
     }
 
-    private static Subject subject(Policy rules, Identity identity) {
-        return rules.subject(identity.userName(), identity.clientId(), identity.groups());
-    }
-
-    @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        Policy current = rules;
-        return current.mayPublish(subject(current, identity), topic.name(), qos, retain);
-    }
-
-    @Override
-    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        Policy current = rules;
-        return current.maySubscribe(subject(current, identity), filter, qos);
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        Policy current = rules;
-        return current.mayReceive(subject(current, identity), topic.name());
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        Policy current = rules;
-        return current.whyPublish(subject(current, identity), topic.name(), qos, retain);
-    }
-
-    @Override
-    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        Policy current = rules;
-        return current.whySubscribe(subject(current, identity), filter, qos);
-    }
-
     @Override
     public long generation() {
         return generation;
     }
 
     @Override
-    public AccessDecision whyReceive(Identity identity, Topic topic) {
-        Policy current = rules;
-        return current.whyReceive(subject(current, identity), topic.name());
-    }
-
-    @Override
-    public AccessDecision whyConnect(Identity identity) {
-        Policy current = rules;
-        return current.whyConnect(subject(current, identity));
-    }
-
-    @Override
-    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        Policy current = rules;
-        return current.whyUnsubscribe(subject(current, identity), filter);
-    }
-
-    @Override
     public boolean filtersDeliveries(Identity identity) {
         return rules.filtersDeliveries();
+    }
+
+    @Override
+    public AccessDecision decide(Identity identity, Operation operation) {
+        Policy current = rules;
+        return current.decide(current.subject(identity), operation);
     }
 }

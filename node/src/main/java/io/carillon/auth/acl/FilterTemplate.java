@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.auth.Attributes;
 import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -12,14 +13,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic filter with the user name or client id of whoever it is about in some places. Immutable.
+ * A topic filter with placeholders for a client's user name, ID and attributes. Immutable.
  *
  * <p>Clients choose their names, which may hold what has a meaning in filters. That must neither
  * give them more nor free them from what is denied: a filter for a rule that allows takes only
  * names that are a part of one level, and one for a rule that denies takes them all.
  */
 public final class FilterTemplate {
-    static final Pattern PLACES = Pattern.compile("%u|%c|\\$\\{username}|\\$\\{clientid}");
+    static final Pattern PLACES =
+            Pattern.compile(
+                    "%u|%c|\\$\\{username}|\\$\\{clientid}|\\$\\{attr\\.("
+                            + Attributes.NAME
+                            + ")}");
     private static final Set<String> USER = Set.of("%u", "${username}");
 
     private final String text;
@@ -35,8 +40,8 @@ public final class FilterTemplate {
     /** What all topics that it matches begin with, whoever it is about. */
     private final String common;
 
-    /** The name of the user or the client, and the text up to the next one. */
-    private record Part(boolean isUser, String textBehind) {}
+    /** A placeholder, and the text up to the next one. */
+    private record Part(boolean isUser, @Nullable String attribute, String textBehind) {}
 
     private FilterTemplate(String text, String start, List<Part> rest, boolean allows) {
         this.text = text;
@@ -86,7 +91,11 @@ public final class FilterTemplate {
         for (int i = 0; i < places.size(); i++) {
             MatchResult place = places.get(i);
             int end = i + 1 < places.size() ? places.get(i + 1).start() : text.length();
-            rest.add(new Part(USER.contains(place.group()), text.substring(place.end(), end)));
+            rest.add(
+                    new Part(
+                            USER.contains(place.group()),
+                            place.group(1),
+                            text.substring(place.end(), end)));
         }
         return new FilterTemplate(text, text.substring(0, places.getFirst().start()), rest, allows);
     }
@@ -124,7 +133,7 @@ public final class FilterTemplate {
 
     /** True if it holds the client's id. */
     boolean namesClient() {
-        return rest.stream().anyMatch(part -> !part.isUser());
+        return rest.stream().anyMatch(part -> !part.isUser() && part.attribute() == null);
     }
 
     /** True if it holds the user's name. */
@@ -163,7 +172,10 @@ public final class FilterTemplate {
         StringBuilder filter = new StringBuilder(start);
         boolean plain = true;
         for (Part part : rest) {
-            String name = part.isUser() ? subject.userName() : subject.clientId();
+            String name =
+                    part.attribute() != null
+                            ? attribute(subject, part.attribute())
+                            : part.isUser() ? subject.userName() : subject.clientId();
             if (name == null) {
                 return null;
             }
@@ -181,9 +193,15 @@ public final class FilterTemplate {
         return becameReserved ? null : filter.toString();
     }
 
+    /** A wildcard replaces an unusable value: it voids an allow rule, and widens a deny rule. */
+    private static String attribute(Subject subject, String name) {
+        String value = subject.attributes().getOrDefault(name, "");
+        return value.isEmpty() ? "+" : TopicSets.isPlain(value) ? value : "#";
+    }
+
     /** The filter for an authenticated client, or null as in {@link #of(Subject)}. */
     public @Nullable String expand(Identity client) {
-        return of(new Subject(client.userName(), client.clientId(), Set.of()));
+        return of(Subject.of(client));
     }
 
     /** Each level with a wildcard becomes that wildcard. Null if nothing is left of the filter. */

@@ -4,9 +4,9 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicScope;
 import java.util.ArrayList;
@@ -34,10 +34,7 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
     }
 
     Subject subject(Identity identity) {
-        return file == null
-                ? new Subject(identity.userName(), identity.clientId(), identity.groups())
-                : file.policy()
-                        .subject(identity.userName(), identity.clientId(), identity.groups());
+        return file == null ? Subject.of(identity) : file.policy().subject(identity);
     }
 
     /** The file comes first. */
@@ -62,27 +59,6 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
         return storedRulesAllow ? sources : sources.subList(0, 1);
     }
 
-    /** The source whose rule decides; null for the default. */
-    private @Nullable Policy deciding(List<Policy> sources, Subject subject, Operation operation) {
-        for (Policy each : sources) {
-            if (each.denies(subject, operation)) {
-                return each;
-            }
-        }
-        for (Policy each : allowing(sources)) {
-            if (operation.isAllowedBy(each, subject)) {
-                return each;
-            }
-        }
-        return null;
-    }
-
-    private boolean allows(Identity identity, Operation operation) {
-        Subject subject = subject(identity);
-        Policy source = deciding(sources(identity, subject), subject, operation);
-        return source == null ? allowsByDefault() : !source.denies(subject, operation);
-    }
-
     Set<RuleScope> scopes(Identity identity) {
         Subject subject = subject(identity);
         Set<RuleScope> scopes = new LinkedHashSet<>();
@@ -91,101 +67,73 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
         return scopes;
     }
 
-    private AccessDecision explain(Identity identity, Operation operation) {
+    @Override
+    public AccessDecision decide(Identity identity, Operation operation) {
+        return switch (operation) {
+            case Operation.Publish _, Operation.Subscribe _, Operation.Receive _ ->
+                    stored.mayAffect(identity)
+                            ? combine(identity, operation)
+                            : base().decide(identity, operation);
+            case Operation.Replay _ ->
+                    allowsByDefault() && !stored.hasRules() && stored.ofUser(identity).isEmpty()
+                            ? AccessDecision.UNRESTRICTED
+                            : combine(identity, operation);
+            case Operation.Unsubscribe(TopicFilter filter)
+                    when onlyStoredRulesGrant(identity, filter) ->
+                    AccessDecision.UNRESTRICTED;
+            case Operation.Unsubscribe _, Operation.Connect _ -> base().decide(identity, operation);
+        };
+    }
+
+    private AccessDecision combine(Identity identity, Operation operation) {
         Subject subject = subject(identity);
         List<Policy> sources = sources(identity, subject);
-        Policy source = deciding(sources, subject, operation);
-        if (source != null) {
-            return operation.explain(source, subject);
-        }
-        if (allowsByDefault()) {
-            return new AccessDecision(true, "no rule matches, and the default is allow");
-        }
-        for (Policy each : allowing(sources)) {
-            if (each instanceof Rules rules && rules.allowsPartly(subject, operation)) {
-                return operation.explain(each, subject);
+        AccessDecision allowed = null;
+        for (int i = 0; i < sources.size(); i++) {
+            AccessDecision decision = sources.get(i).decide(subject, operation);
+            if (decision.isDeniedByRule()) {
+                return decision;
+            }
+            if (allowed == null && decision.allowed() && (storedRulesAllow || i == 0)) {
+                allowed = decision;
             }
         }
-        return new AccessDecision(
-                false, "no rule allows " + operation.topic() + ", and the default is deny");
-    }
-
-    @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return stored.mayAffect(identity)
-                ? allows(identity, new Operation.Publish(topic.name(), qos, retain))
-                : base().mayPublish(identity, topic, qos, retain);
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return stored.mayAffect(identity)
-                ? explain(identity, new Operation.Publish(topic.name(), qos, retain))
-                : base().whyPublish(identity, topic, qos, retain);
-    }
-
-    @Override
-    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return stored.mayAffect(identity)
-                ? allows(identity, new Operation.Subscribe(filter, qos))
-                : base().maySubscribe(identity, filter, qos);
-    }
-
-    @Override
-    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return stored.mayAffect(identity)
-                ? explain(identity, new Operation.Subscribe(filter, qos))
-                : base().whySubscribe(identity, filter, qos);
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        return stored.mayAffect(identity)
-                ? allows(identity, new Operation.Receive(topic.name()))
-                : base().mayReceive(identity, topic);
-    }
-
-    @Override
-    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        if (allowsByDefault() && !stored.hasRules() && stored.ofUser(identity).isEmpty()) {
-            return AccessDecision.UNRESTRICTED;
+        if (allowed != null) {
+            return allowed;
         }
-        Subject subject = subject(identity);
-        Operation replay = new Operation.Replay(filter, qos);
-        Policy source = deciding(sources(identity, subject), subject, replay);
-        return source == null
-                ? new AccessDecision(
-                        false, "reading history needs a rule that allows subscribing to " + filter)
-                : replay.explain(source, subject);
+        if (operation instanceof Operation.Replay replay) {
+            return AccessDecision.byDefault(
+                    false,
+                    () ->
+                            "reading history needs a rule that allows subscribing to "
+                                    + replay.filter());
+        }
+        return allowsByDefault()
+                ? AccessDecision.byDefault(true, () -> "no rule matches, and the default is allow")
+                : AccessDecision.byDefault(false, () -> nearestMiss(sources, subject, operation));
     }
 
-    @Override
-    public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return stored.mayAffect(identity)
-                ? explain(identity, new Operation.Receive(topic.name()))
-                : base().whyReceive(identity, topic);
+    private String nearestMiss(List<Policy> sources, Subject subject, Operation operation) {
+        for (Policy each : allowing(sources)) {
+            if (each instanceof Rules rules && rules.allowsPartly(subject, operation)) {
+                return each.decide(subject, operation).by();
+            }
+        }
+        return "no rule allows " + operation.pattern() + ", and the default is deny";
+    }
+
+    /** The file's default must not trap a client in a subscription that the file never granted. */
+    private boolean onlyStoredRulesGrant(Identity identity, TopicFilter filter) {
+        return file != null
+                && storedRulesAllow
+                && stored.mayAffect(identity)
+                && !file.decide(identity, new Operation.Unsubscribe(filter)).isByRule()
+                && !file.maySubscribe(identity, filter, QoS.AT_MOST_ONCE);
     }
 
     @Override
     public boolean allowsAll(Identity identity) {
         return file == null && !stored.mayAffect(identity);
-    }
-
-    @Override
-    public AccessDecision whyConnect(Identity identity) {
-        return base().whyConnect(identity);
-    }
-
-    @Override
-    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        if (file != null && storedRulesAllow && stored.mayAffect(identity)) {
-            Subject subject = subject(identity);
-            if (file.policy().deniesUnsubscribeByDefault(subject, filter)
-                    && !file.maySubscribe(identity, filter, QoS.AT_MOST_ONCE)) {
-                return AccessDecision.UNRESTRICTED; // only a stored rule can have granted it
-            }
-        }
-        return base().whyUnsubscribe(identity, filter);
     }
 
     @Override

@@ -4,13 +4,12 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicScope;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -111,15 +110,6 @@ public final class ListenerAcls implements Authorizer {
                 : byListener.getOrDefault(identity.listener(), fallback);
     }
 
-    private static AccessDecision withGroupHint(Identity identity, AccessDecision decision) {
-        return decision.allowed() || !identity.grant().groups().contains(Grant.UNKNOWN_GROUP)
-                ? decision
-                : new AccessDecision(
-                        false,
-                        decision.by()
-                                + "; its token omits its groups, so every group's deny rules apply unless auth.jwt.absentGroups is none");
-    }
-
     /** Mosquitto never forwards these, and commands sent to $CONTROL contain passwords. */
     private boolean isReserved(Topic topic) {
         if (!mosquittoSemantics || !topic.isReserved()) {
@@ -132,55 +122,20 @@ public final class ListenerAcls implements Authorizer {
     }
 
     @Override
-    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return !isReserved(topic) && of(identity).mayPublish(identity, topic, qos, retain);
-    }
-
-    @Override
-    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return isReserved(topic)
-                ? new AccessDecision(false, "acl.mosquittoSemantics reserves this topic")
-                : withGroupHint(identity, of(identity).whyPublish(identity, topic, qos, retain));
+    public AccessDecision decide(Identity identity, Operation operation) {
+        if (operation instanceof Operation.Publish publish && isReserved(publish.topic())) {
+            return new AccessDecision(false, "acl.mosquittoSemantics reserves this topic");
+        }
+        AccessDecision decision = of(identity).decide(identity, operation);
+        return decision.allowed() || !identity.grant().groups().contains(Grant.UNKNOWN_GROUP)
+                ? decision
+                : decision.withHint(
+                        "its token omits its groups, so every group's deny rules apply unless auth.jwt.absentGroups is none");
     }
 
     @Override
     public boolean allowsAll(Identity identity) {
         return !mosquittoSemantics && of(identity).allowsAll(identity);
-    }
-
-    @Override
-    public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return of(identity).maySubscribe(identity, filter, qos);
-    }
-
-    @Override
-    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return withGroupHint(identity, of(identity).whySubscribe(identity, filter, qos));
-    }
-
-    @Override
-    public boolean mayReceive(Identity identity, Topic topic) {
-        return of(identity).mayReceive(identity, topic);
-    }
-
-    @Override
-    public AccessDecision whyReplay(Identity identity, TopicFilter filter, QoS qos) {
-        return withGroupHint(identity, of(identity).whyReplay(identity, filter, qos));
-    }
-
-    @Override
-    public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return withGroupHint(identity, of(identity).whyReceive(identity, topic));
-    }
-
-    @Override
-    public AccessDecision whyConnect(Identity identity) {
-        return withGroupHint(identity, of(identity).whyConnect(identity));
-    }
-
-    @Override
-    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        return withGroupHint(identity, of(identity).whyUnsubscribe(identity, filter));
     }
 
     @Override

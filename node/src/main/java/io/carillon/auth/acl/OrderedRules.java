@@ -158,28 +158,6 @@ final class OrderedRules implements Policy {
     }
 
     @Override
-    public boolean denies(Subject subject, Operation operation) {
-        OrderedRule rule =
-                switch (operation) {
-                    case Operation.Publish(String topic, QoS qos, boolean retain) ->
-                            first(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
-                    case Operation.Subscribe(TopicFilter filter, QoS qos) ->
-                            first(Action.SUBSCRIBE, request(subject, filter, qos));
-                    case Operation.Replay(TopicFilter filter, QoS qos) ->
-                            firstForReplay(request(subject, filter, qos));
-                    case Operation.Receive(String topic) ->
-                            first(Action.RECEIVE, Request.of(subject, topic));
-                };
-        return rule != null && !rule.allows() && !rule.isDefault();
-    }
-
-    @Override
-    public boolean deniesUnsubscribeByDefault(Subject subject, TopicFilter filter) {
-        OrderedRule rule = first(Action.UNSUBSCRIBE, request(subject, filter, QoS.AT_MOST_ONCE));
-        return rule != null && !rule.allows() && rule.isDefault();
-    }
-
-    @Override
     public boolean restricts(String group) {
         return rules.stream()
                 .anyMatch(rule -> !rule.allows() && rule.who().groups().contains(group));
@@ -204,24 +182,6 @@ final class OrderedRules implements Policy {
     @Override
     public Subject subject(@Nullable String userName, String clientId, Set<String> tokenGroups) {
         return groups.subject(userName, clientId, tokenGroups);
-    }
-
-    @Override
-    public boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain) {
-        return allows(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
-    }
-
-    @Override
-    public boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos) {
-        return allows(Action.SUBSCRIBE, request(subject, filter, qos));
-    }
-
-    @Override
-    public boolean mayReceive(Subject subject, String topic) {
-        OrderedRule rule = first(Action.RECEIVE, Request.of(subject, topic));
-        return rule != null
-                && rule.allows()
-                && (rule.filter() != null || isSubscribable(subject, topic));
     }
 
     @Override
@@ -321,19 +281,19 @@ final class OrderedRules implements Policy {
 
     @Override
     public AccessDecision whyReceive(Subject subject, String topic) {
-        AccessDecision decision = explain(Action.RECEIVE, Request.of(subject, topic));
-        return decision.allowed() && !mayReceive(subject, topic)
-                ? new AccessDecision(
-                        false, "no rule of " + file + " allows a subscription to " + topic)
-                : decision;
+        OrderedRule rule = first(Action.RECEIVE, Request.of(subject, topic));
+        if (rule == null) {
+            return nothingAllows(topic);
+        }
+        return rule.allows() && rule.filter() == null && !isSubscribable(subject, topic)
+                ? nothingAllows("a subscription to " + topic)
+                : decision(rule);
     }
 
     @Override
     public AccessDecision whyReplay(Subject subject, TopicFilter filter, QoS qos) {
         OrderedRule rule = firstForReplay(request(subject, filter, qos));
-        return rule == null
-                ? new AccessDecision(false, "no rule of " + file + " allows " + filter)
-                : new AccessDecision(rule.allows(), text(rule));
+        return rule == null ? nothingAllows(filter.toString()) : decision(rule);
     }
 
     private @Nullable OrderedRule firstForReplay(Request request) {
@@ -370,11 +330,21 @@ final class OrderedRules implements Policy {
     private AccessDecision explain(Action action, Request request) {
         OrderedRule rule = first(action, request);
         if (rule != null) {
-            return new AccessDecision(rule.allows(), text(rule));
+            return decision(rule);
         }
         return action == Action.CONNECT || action == Action.UNSUBSCRIBE
                 ? AccessDecision.UNRESTRICTED
-                : new AccessDecision(false, "no rule of " + file + " allows " + request.written());
+                : nothingAllows(request.written());
+    }
+
+    private AccessDecision decision(OrderedRule rule) {
+        return rule.isDefault()
+                ? AccessDecision.byDefault(rule.allows(), () -> text(rule))
+                : AccessDecision.byRule(rule.allows(), () -> text(rule));
+    }
+
+    private AccessDecision nothingAllows(String what) {
+        return AccessDecision.byDefault(false, () -> "no rule of " + file + " allows " + what);
     }
 
     private @Nullable OrderedRule first(Action action, Request request) {

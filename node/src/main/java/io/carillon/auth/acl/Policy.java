@@ -1,7 +1,10 @@
 package io.carillon.auth.acl;
 
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicScope;
 import java.util.List;
@@ -16,9 +19,6 @@ interface Policy {
     /** Each rule with its place in the file. */
     Stream<String> describe();
 
-    /** Whether a deny rule decides, as opposed to an allow rule or none. */
-    boolean denies(Subject subject, Operation operation);
-
     /** Whether a deny rule applies to the members of a group in particular. */
     boolean restricts(String group);
 
@@ -31,14 +31,26 @@ interface Policy {
     /** A client as the rules see it, with the file's groups added to those of its token. */
     Subject subject(@Nullable String userName, String clientId, Set<String> groups);
 
-    boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain);
+    default Subject subject(Identity client) {
+        return subject(client.userName(), client.clientId(), client.groups())
+                .with(client.attributes());
+    }
 
-    boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos);
-
-    boolean mayReceive(Subject subject, String topic);
+    default AccessDecision decide(Subject subject, Operation operation) {
+        return switch (operation) {
+            case Operation.Publish(Topic topic, QoS qos, boolean retain) ->
+                    whyPublish(subject, topic.name(), qos, retain);
+            case Operation.Receive(Topic topic) -> whyReceive(subject, topic.name());
+            case Operation.Subscribe(TopicFilter filter, QoS qos) ->
+                    whySubscribe(subject, filter, qos);
+            case Operation.Replay(TopicFilter filter, QoS qos) -> whyReplay(subject, filter, qos);
+            case Operation.Unsubscribe(TopicFilter filter) -> whyUnsubscribe(subject, filter);
+            case Operation.Connect _ -> whyConnect(subject);
+        };
+    }
 
     /**
-     * The topics of a pattern that {@link #mayReceive} allows. It may have more, but lacks none.
+     * The topics of a pattern that {@link #whyReceive} allows. It may have more, but lacks none.
      */
     TopicScope readable(Subject subject, String pattern);
 
@@ -79,9 +91,4 @@ interface Policy {
 
     /** The rules that may apply to a client. */
     Stream<RuleScope> scopes(Subject subject);
-
-    /** Whether only a default rule keeps the client from unsubscribing. */
-    default boolean deniesUnsubscribeByDefault(Subject subject, TopicFilter filter) {
-        return false;
-    }
 }

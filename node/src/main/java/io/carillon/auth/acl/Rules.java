@@ -1,6 +1,7 @@
 package io.carillon.auth.acl;
 
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Operation;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -70,17 +71,7 @@ final class Rules implements Policy {
 
     @Override
     public Stream<String> describe() {
-        return all.stream()
-                .map(rule -> decision(rule.allows(), rule).by() + rule.who().describe(""));
-    }
-
-    @Override
-    public boolean denies(Subject subject, Operation operation) {
-        String topic = operation.topic();
-        return (operation instanceof Operation.Publish
-                        ? publishDenial(subject, topic)
-                        : subscribeDenial(subject, topic))
-                != null;
+        return all.stream().map(rule -> text(rule) + rule.who().describe(""));
     }
 
     @Override
@@ -91,7 +82,7 @@ final class Rules implements Policy {
                                 rule.allows() == allowing
                                         && rule.who().equals(ClientSelector.EVERYBODY)
                                         && rule.filter().text().equals("#"))
-                .map(rule -> decision(allowing, rule).by());
+                .map(this::text);
     }
 
     @Override
@@ -105,7 +96,7 @@ final class Rules implements Policy {
     boolean allowsPartly(Subject subject, Operation operation) {
         RuleIndex index =
                 operation instanceof Operation.Publish ? publishAllowed : subscribeAllowed;
-        return index.find(subject, rule -> rule.meets(subject, operation.topic())) != null;
+        return index.find(subject, rule -> rule.meets(subject, operation.pattern())) != null;
     }
 
     Rules denyRules() {
@@ -135,30 +126,6 @@ final class Rules implements Policy {
     @Override
     public Subject subject(@Nullable String userName, String clientId, Set<String> tokenGroups) {
         return groups.subject(userName, clientId, tokenGroups);
-    }
-
-    @Override
-    public boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain) {
-        return publishDenial(subject, topic) == null
-                && publishGrant(subject, topic, qos, retain) != null;
-    }
-
-    /** Whether the client may get messages of that topic. */
-    @Override
-    public boolean mayReceive(Subject subject, String topic) {
-        return subscribeDenied.find(subject, rule -> rule.matches(subject, topic)) == null
-                && subscribeAllowed.find(subject, rule -> rule.matches(subject, topic)) != null;
-    }
-
-    @Override
-    public boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos) {
-        return maySubscribe(subject, filter.pattern(), qos);
-    }
-
-    /** Whether the client may get messages of all topics that a filter matches. */
-    boolean maySubscribe(Subject subject, String filter, QoS qos) {
-        return subscribeDenial(subject, filter) == null
-                && subscribeGrant(subject, filter, qos) != null;
     }
 
     @Override
@@ -214,24 +181,28 @@ final class Rules implements Policy {
         return covered ? last.getPlain() : null;
     }
 
-    /** What {@link #mayPublish} answers, and by which rule. */
     @Override
     public AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
         Rule denial = publishDenial(subject, topic);
         if (denial != null) {
-            return decision(false, denial);
+            return decision(denial);
         }
         Rule grant = publishGrant(subject, topic, qos, retain);
         if (grant != null) {
-            return decision(true, grant);
+            return decision(grant);
         }
-        Rule lesser = publishGrant(subject, topic, QoS.AT_MOST_ONCE, false);
-        return lesser != null ? decision(false, lesser) : nothingAllows(topic);
+        return AccessDecision.byDefault(
+                false, () -> miss(publishGrant(subject, topic, QoS.AT_MOST_ONCE, false), topic));
     }
 
     @Override
     public AccessDecision whyReceive(Subject subject, String topic) {
-        return whySubscribe(subject, topic, QoS.AT_MOST_ONCE);
+        RuleIndex.Test matches = rule -> rule.matches(subject, topic);
+        Rule denial = subscribeDenied.find(subject, matches);
+        Rule rule = denial == null ? subscribeAllowed.find(subject, matches) : denial;
+        return rule == null
+                ? AccessDecision.byDefault(false, () -> miss(null, topic))
+                : decision(rule);
     }
 
     @Override
@@ -239,33 +210,34 @@ final class Rules implements Policy {
         return whySubscribe(subject, filter.pattern(), qos);
     }
 
-    /** What {@link #maySubscribe} answers, and by which rule. */
     AccessDecision whySubscribe(Subject subject, String filter, QoS qos) {
         Rule denial = subscribeDenial(subject, filter);
         if (denial != null) {
-            return decision(false, denial);
+            return decision(denial);
         }
         Rule grant = subscribeGrant(subject, filter, qos);
         if (grant != null) {
-            return decision(true, grant);
+            return decision(grant);
         }
-        Rule lesser = subscribeAllowed.find(subject, rule -> rule.meets(subject, filter));
-        return lesser != null ? decision(false, lesser) : nothingAllows(filter);
+        return AccessDecision.byDefault(
+                false,
+                () ->
+                        miss(
+                                subscribeAllowed.find(subject, rule -> rule.meets(subject, filter)),
+                                filter));
     }
 
-    private AccessDecision decision(boolean allowed, Rule rule) {
-        boolean less = rule.allows() && !allowed;
-        return new AccessDecision(
-                allowed,
-                file
-                        + separator
-                        + rule.line()
-                        + ": "
-                        + rule
-                        + (less ? ", which is not enough" : ""));
+    private AccessDecision decision(Rule rule) {
+        return AccessDecision.byRule(rule.allows(), () -> text(rule));
     }
 
-    private AccessDecision nothingAllows(String topics) {
-        return new AccessDecision(false, "no rule of " + file + " allows " + topics);
+    private String text(Rule rule) {
+        return file + separator + rule.line() + ": " + rule;
+    }
+
+    private String miss(@Nullable Rule lesser, String topics) {
+        return lesser == null
+                ? "no rule of " + file + " allows " + topics
+                : text(lesser) + ", which is not enough";
     }
 }

@@ -5,6 +5,9 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -12,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
@@ -50,6 +53,8 @@ final class AccountCache implements MetadataStore.Watcher {
 
     private final AtomicLong nextOverlapEnd = new AtomicLong(Long.MAX_VALUE);
     private final CoalescedTask refresh;
+    private final Executor background;
+    private final AtomicBoolean refreshing = new AtomicBoolean();
 
     /** Keeps every account reachable; null in a weak cache. */
     private final @Nullable Queue<UserAccount> pinned;
@@ -66,6 +71,7 @@ final class AccountCache implements MetadataStore.Watcher {
             boolean weak,
             BiConsumer<UserState, UserState> onChange) {
         this.store = store;
+        this.background = background;
         this.refresh = new CoalescedTask(background, this::refreshStale);
         this.pinned = weak ? null : new ConcurrentLinkedQueue<>();
         this.onChange = onChange;
@@ -170,13 +176,28 @@ final class AccountCache implements MetadataStore.Watcher {
     }
 
     private void refreshStale() {
-        Semaphore slots = new Semaphore(CONCURRENT_REFRESHES);
-        for (Entry entry : live.values()) {
-            UserAccount account = entry.get();
+        Iterator<Entry> entries = live.values().iterator();
+        if (refreshing.compareAndSet(false, true)) {
+            refreshNext(entries);
+        } else {
+            refreshFailed = true; // the next tick starts another pass
+        }
+    }
+
+    private void refreshNext(Iterator<Entry> entries) {
+        List<CompletableFuture<?>> reads = new ArrayList<>();
+        while (entries.hasNext() && reads.size() < CONCURRENT_REFRESHES) {
+            UserAccount account = entries.next().get();
             if (account != null && !account.isRemoved() && !isFresh(account)) {
-                slots.acquireUninterruptibly();
-                var _ = reread(account).thenRun(slots::release);
+                reads.add(reread(account));
             }
+        }
+        if (entries.hasNext()) {
+            var _ =
+                    CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+                            .thenRunAsync(() -> refreshNext(entries), background);
+        } else {
+            refreshing.set(false);
         }
     }
 

@@ -299,6 +299,7 @@ public final class ConnectedStage implements Stage {
                                     identity.grant().subscribe(), before.grant().subscribe());
             if (losesWill
                     || readsOtherTopics
+                    || !identity.grant().attributes().equals(before.grant().attributes())
                     || !identity.grant().groups().equals(before.grant().groups())) {
                 renewAtShard();
             }

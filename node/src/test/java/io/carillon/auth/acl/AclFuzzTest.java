@@ -51,20 +51,21 @@ final class AclFuzzTest {
     private static void check(Policy rules, Subject subject) {
         for (String topic : TOPICS) {
             TopicFilter filter = TopicFilter.of(topic);
-            boolean subscribe = rules.maySubscribe(subject, filter, QoS.AT_MOST_ONCE);
-            if ((subscribe != rules.mayReceive(subject, topic) && !rules.filtersDeliveries())
+            boolean subscribe = rules.whySubscribe(subject, filter, QoS.AT_MOST_ONCE).allowed();
+            if ((subscribe != rules.whyReceive(subject, topic).allowed()
+                            && !rules.filtersDeliveries())
                     || subscribe
                             != rules.whySubscribe(subject, filter, QoS.AT_MOST_ONCE).allowed()) {
                 throw new AssertionError("two answers on getting " + topic);
             }
-            boolean publish = rules.mayPublish(subject, topic, QoS.EXACTLY_ONCE, true);
+            boolean publish = rules.whyPublish(subject, topic, QoS.EXACTLY_ONCE, true).allowed();
             if (publish != rules.whyPublish(subject, topic, QoS.EXACTLY_ONCE, true).allowed()) {
                 throw new AssertionError("two answers on publishing to " + topic);
             }
         }
         if (!rules.filtersDeliveries()
-                && rules.maySubscribe(subject, TopicFilter.of("#"), QoS.AT_MOST_ONCE)
-                && !rules.mayReceive(subject, "a/b/c")) {
+                && rules.whySubscribe(subject, TopicFilter.of("#"), QoS.AT_MOST_ONCE).allowed()
+                && !rules.whyReceive(subject, "a/b/c").allowed()) {
             throw new AssertionError("all topics are allowed, and one of them isn't");
         }
     }

@@ -57,9 +57,10 @@ final class MosquittoFileTest {
     void whoMayDoWhat(String user, String topic, String access) throws AclException {
         Rules rules = MosquittoFile.read("acl", FILE);
         Subject subject = rules.subject(user, "c", Set.of());
-        assertEquals(access.contains("r"), rules.mayReceive(subject, topic));
+        assertEquals(access.contains("r"), rules.whyReceive(subject, topic).allowed());
         assertEquals(
-                access.contains("w"), rules.mayPublish(subject, topic, QoS.EXACTLY_ONCE, true));
+                access.contains("w"),
+                rules.whyPublish(subject, topic, QoS.EXACTLY_ONCE, true).allowed());
     }
 
     /** As at Mosquitto, which puts names with a slash in; ours does only where it denies. */
@@ -83,7 +84,7 @@ final class MosquittoFileTest {
                         pattern readwrite %c/a
                         """);
         Subject subject = rules.subject(null, client, Set.of());
-        assertEquals(allowed, rules.mayPublish(subject, topic, QoS.AT_MOST_ONCE, false));
+        assertEquals(allowed, rules.whyPublish(subject, topic, QoS.AT_MOST_ONCE, false).allowed());
     }
 
     @Test

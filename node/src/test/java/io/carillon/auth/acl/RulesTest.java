@@ -56,7 +56,7 @@ final class RulesTest {
 
     private static List<String> allowed(Rules rules, Subject subject) {
         return List.of("user", "client", "group", "anonymous", "both", "all").stream()
-                .filter(topic -> rules.mayPublish(subject, topic, ANY, false))
+                .filter(topic -> rules.whyPublish(subject, topic, ANY, false).allowed())
                 .toList();
     }
 
@@ -89,8 +89,8 @@ final class RulesTest {
                               - '%u/x'
                         """);
         Subject subject = subject(rules, user, client);
-        assertEquals(allowed, rules.mayPublish(subject, topic, ANY, false));
-        assertEquals(allowed, rules.mayReceive(subject, topic));
+        assertEquals(allowed, rules.whyPublish(subject, topic, ANY, false).allowed());
+        assertEquals(allowed, rules.whyReceive(subject, topic).allowed());
     }
 
     /** An empty name leaves nothing of a filter that is only the name. */
@@ -104,9 +104,9 @@ final class RulesTest {
                             topics: ['%u', '%c', open]
                         """);
         Subject nameless = subject(rules, "", "");
-        assertFalse(rules.mayPublish(nameless, "a", ANY, false));
-        assertFalse(rules.maySubscribe(nameless, "#", ANY));
-        assertTrue(rules.mayPublish(nameless, "open", ANY, false));
+        assertFalse(rules.whyPublish(nameless, "a", ANY, false).allowed());
+        assertFalse(rules.whySubscribe(nameless, "#", ANY).allowed());
+        assertTrue(rules.whyPublish(nameless, "open", ANY, false).allowed());
     }
 
     /** Whatever names clients choose, a rule that denies holds for them. */
@@ -151,9 +151,9 @@ final class RulesTest {
                               - '%u/keys'
                         """);
         Subject subject = subject(rules, user, client);
-        assertEquals(allowed, rules.mayPublish(subject, topic, ANY, false));
-        assertEquals(allowed, rules.mayReceive(subject, topic));
-        assertEquals(allowed, rules.maySubscribe(subject, topic, ANY));
+        assertEquals(allowed, rules.whyPublish(subject, topic, ANY, false).allowed());
+        assertEquals(allowed, rules.whyReceive(subject, topic).allowed());
+        assertEquals(allowed, rules.whySubscribe(subject, topic, ANY).allowed());
     }
 
     @Test
@@ -166,12 +166,12 @@ final class RulesTest {
                           - {allow: publish, topics: a, maxQos: 0}
                         """);
         Subject subject = subject(rules, "ann", "c");
-        assertTrue(rules.mayPublish(subject, "a", QoS.AT_LEAST_ONCE, false));
-        assertFalse(rules.mayPublish(subject, "a", QoS.EXACTLY_ONCE, false));
-        assertFalse(rules.mayPublish(subject, "a", QoS.AT_LEAST_ONCE, true));
-        assertTrue(rules.mayPublish(subject, "a", QoS.AT_MOST_ONCE, true));
-        assertTrue(rules.maySubscribe(subject, "a", QoS.AT_LEAST_ONCE));
-        assertFalse(rules.maySubscribe(subject, "a", QoS.EXACTLY_ONCE));
+        assertTrue(rules.whyPublish(subject, "a", QoS.AT_LEAST_ONCE, false).allowed());
+        assertFalse(rules.whyPublish(subject, "a", QoS.EXACTLY_ONCE, false).allowed());
+        assertFalse(rules.whyPublish(subject, "a", QoS.AT_LEAST_ONCE, true).allowed());
+        assertTrue(rules.whyPublish(subject, "a", QoS.AT_MOST_ONCE, true).allowed());
+        assertTrue(rules.whySubscribe(subject, "a", QoS.AT_LEAST_ONCE).allowed());
+        assertFalse(rules.whySubscribe(subject, "a", QoS.EXACTLY_ONCE).allowed());
     }
 
     @Test
@@ -237,8 +237,11 @@ final class RulesTest {
             boolean all =
                     topics.stream()
                             .filter(topic -> TopicSets.matches(filter, topic))
-                            .allMatch(topic -> rules.mayReceive(subject, topic));
-            assertEquals(all, rules.maySubscribe(subject, filter, ANY), filter + " by " + yaml);
+                            .allMatch(topic -> rules.whyReceive(subject, topic).allowed());
+            assertEquals(
+                    all,
+                    rules.whySubscribe(subject, filter, ANY).allowed(),
+                    filter + " by " + yaml);
             assertEquals(all, rules.whySubscribe(subject, filter, ANY).allowed());
             allowed += all ? 1 : 0;
         }

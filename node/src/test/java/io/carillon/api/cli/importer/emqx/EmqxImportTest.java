@@ -17,6 +17,7 @@ import io.carillon.api.v1.ImportResult.Outcome;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.UserProperty;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.PasswordHash;
@@ -89,7 +90,10 @@ final class EmqxImportTest {
         assertTrue(imported.maySubscribe("ben", "news/#"));
         assertTrue(imported.maySubscribe("ben", "#"));
         assertFalse(imported.maySubscribe("ben", "+"));
-        assertFalse(imported.rules().whyConnect(Identity.absent("x1", "ann", Set.of())).allowed());
+        assertFalse(
+                imported.rules()
+                        .decide(Identity.absent("x1", "ann", Set.of()), new Operation.Connect())
+                        .allowed());
         assertTrue(imported.maySubscribe("root", "#"));
         assertTrue(
                 imported.names(Outcome.LEFT_OUT, "access rule").stream()

@@ -1,0 +1,66 @@
+package io.carillon.auth;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Named values about a client, which rules use as {@code ${attr.NAME}}. */
+public final class Attributes {
+    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+    /** Sessions and retained messages store them. */
+    private static final int LENGTH_MAX = 4_096;
+
+    private Attributes() {}
+
+    /** Reads the claims that {@code claimByName} names. */
+    public static Map<String, String> fromClaims(Claims claims, Map<String, String> claimByName)
+            throws AuthException {
+        Map<String, @Nullable Object> values = new HashMap<>();
+        for (Map.Entry<String, String> each : claimByName.entrySet()) {
+            values.put(each.getKey(), claims.value(each.getValue()));
+        }
+        return of(values);
+    }
+
+    /**
+     * Keeps the scalars with valid names. Omitting the others is safe: a missing value never widens
+     * access.
+     */
+    public static Map<String, String> of(Map<?, ?> values) throws AuthException {
+        Map<String, String> attributes = new HashMap<>();
+        int length = 0;
+        for (Map.Entry<?, ?> each : values.entrySet()) {
+            String name = String.valueOf(each.getKey());
+            Object value =
+                    each.getValue() instanceof List<?> list && list.size() == 1
+                            ? list.getFirst()
+                            : each.getValue();
+            if (NAME.matcher(name).matches()
+                    && (value instanceof String
+                            || value instanceof Long
+                            || value instanceof Integer
+                            || value instanceof Boolean)) {
+                attributes.put(name, value.toString());
+                length += name.length() + value.toString().length();
+            }
+        }
+        if (length > LENGTH_MAX) {
+            throw new AuthException("the attributes exceed 4,096 characters");
+        }
+        return Map.copyOf(attributes);
+    }
+
+    /** The union, in which {@code preferred} wins. */
+    public static Map<String, String> merge(
+            Map<String, String> preferred, Map<String, String> others) {
+        if (preferred.isEmpty() || others.isEmpty()) {
+            return preferred.isEmpty() ? others : preferred;
+        }
+        Map<String, String> all = new HashMap<>(others);
+        all.putAll(preferred);
+        return all;
+    }
+}
