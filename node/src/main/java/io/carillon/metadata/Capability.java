@@ -58,6 +58,8 @@ public enum Capability {
     SHARED_TICKET_KEYS(FeatureLevel.V4),
     /** Subscriptions store what their client could read, and shared routes announce it. */
     READ_SCOPES(FeatureLevel.V4),
+    /** Streams that begin in any shard, and work queues and sinks that gain partitions. */
+    SPREAD_PARTITIONS(FeatureLevel.V4),
     ;
 
     private final int level;

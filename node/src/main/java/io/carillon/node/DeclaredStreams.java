@@ -6,6 +6,7 @@ import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.SpreadStreams;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
 import io.carillon.stream.StreamId;
@@ -37,6 +38,7 @@ final class DeclaredStreams {
         DeclaredStreams declared = new DeclaredStreams(connectors);
         declared.definitions.listen(declared::update);
         declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
+        declared.store.watch(SpreadStreams.TABLE, _ -> declared.update());
         var _ = declared.store.features().reached(Capability.STREAMS).thenRun(declared::update);
         var _ = declared.store.caughtUp().thenRun(declared::warnIfInactive);
         return declared.catalog;
@@ -64,7 +66,11 @@ final class DeclaredStreams {
                 StreamConfig config = each.config();
                 specs.add(
                         new StreamSpec(
-                                new StreamId(each.name(), generation, config.partitions()),
+                                new StreamId(
+                                        each.name(),
+                                        generation,
+                                        config.partitions(),
+                                        SpreadStreams.contains(store, each.name())),
                                 config.filter(),
                                 config.ageMillisMax(),
                                 config.bytesMax(),

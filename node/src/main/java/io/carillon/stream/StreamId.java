@@ -10,19 +10,32 @@ import java.util.stream.IntStream;
  * The identity of a stream's data. Offsets of one ID mean nothing under another.
  *
  * @param generation 0, or the metadata revision of the last deletion of a stream with this name
+ * @param spread whether its first partition is placed by hash, rather than in shard 0
  */
-public record StreamId(String name, long generation, int partitions) {
-
+public record StreamId(String name, long generation, int partitions, boolean spread) {
     public static final int PARTITIONS_MAX = 1_024;
 
-    /** A hash of all three fields. Stored data depends on it, so it must never change. */
+    /** Added to the stored number of partitions. From feature level 4 on. */
+    private static final int SPREAD = PARTITIONS_MAX;
+
+    public StreamId(String name, long generation, int partitions) {
+        this(name, generation, partitions, false);
+    }
+
+    /** A hash of all fields. Stored data depends on it, so it must never change. */
     public long key() {
         long hash = 0xCBF29CE484222325L;
         String text = name + "/" + generation + "/" + partitions;
         for (int i = 0; i < text.length(); i++) {
             hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
         }
-        return hash;
+        if (!spread) {
+            return hash;
+        }
+        // The upper half is the first shard. As it is a multiple of the partition count, a stream
+        // with a partition in each shard keeps a topic's history beside its retained message.
+        long first = (hash * 0x9E3779B97F4A7C15L >>> 32) / partitions * partitions;
+        return first << 32 | (hash & 0xFFFFFFFFL);
     }
 
     public int partitionOf(String topic) {
@@ -36,19 +49,24 @@ public record StreamId(String name, long generation, int partitions) {
                 : new int[] {partitionOf(filter.pattern())};
     }
 
-    /**
-     * With as many partitions as shards, a topic's history shares the shard of its retained
-     * message.
-     */
-    public static int shardOf(int partition, int shardCount) {
-        return partition % shardCount;
+    public int shardOf(int partition, int shardCount) {
+        return shardOf(spread ? key() : 0, partition, shardCount);
+    }
+
+    /** Partitions are in consecutive shards. The key is 0 for a stream that is not spread. */
+    public static int shardOf(long key, int partition, int shardCount) {
+        return (int) (((key >>> 32) + partition) % shardCount);
     }
 
     public void putTo(FieldWriter out) {
-        out.putText(name).putNumber(generation).putNumber(partitions);
+        out.putText(name).putNumber(generation).putNumber(partitions + (spread ? SPREAD : 0));
     }
 
     public static StreamId from(FieldReader in) {
-        return new StreamId(in.getText(), in.getNumber(), in.getInt(1, PARTITIONS_MAX));
+        String name = in.getText();
+        long generation = in.getNumber();
+        int stored = in.getInt(1, SPREAD + PARTITIONS_MAX);
+        boolean spread = stored > SPREAD;
+        return new StreamId(name, generation, spread ? stored - SPREAD : stored, spread);
     }
 }

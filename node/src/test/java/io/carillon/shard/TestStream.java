@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 /** A stream of {@code dev/#} on a {@link TestNode}. */
 final class TestStream {
 
-    static final StreamId ID = new StreamId("s", 0, 6);
+    static final StreamId ID = new StreamId("s", 0, 6, true);
 
     final StreamCatalog catalog = StreamCatalog.of();
     final ShardSettings settings = TestNode.SETTINGS.with(ShardFeatures.NONE.withStreams(catalog));

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StreamFailoverTest {
 
-    private static final StreamId ID = new StreamId("s", 0, 5);
+    private static final StreamId ID = new StreamId("s", 0, 5, true);
     private static final StreamRead ALL =
             StreamRead.of(ID, TopicFilter.of("#")).limit(10_000, 1 << 20);
 
@@ -59,7 +59,10 @@ class StreamFailoverTest {
         }
         RandomFaults faults = simulation.faults();
         faults.start();
-        for (int step = 0; step < 200; step++) {
+        // The first faults can keep the cluster from serving for the whole ten seconds.
+        for (int step = 0;
+                step < 200 || (step < 2_000 && simulation.history().sent.size() < 20);
+                step++) {
             proceed();
             publishers.stream()
                     .filter(SimClient::mayPublish)

@@ -27,6 +27,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.metadata.SpreadStreams;
 import io.carillon.stream.StreamDeletions;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,14 +158,17 @@ final class DefinitionEditor<C> {
         boolean commits = !request.getDryRun() && !changed.isEmpty();
         List<String> lagging = List.of();
         if (commits) {
-            MetadataStore.Commit commit =
-                    MetadataCalls.await(
-                            store.commit(
-                                    MetadataWrite.put(
-                                                    kind.table(),
-                                                    name,
-                                                    Definition.encode(next.settings()))
-                                            .ifRevision(revision)));
+            List<MetadataWrite> writes = new ArrayList<>();
+            if (isStream()
+                    && row.isEmpty()
+                    && StreamGuards.isUnused(queues)
+                    && store.features().allows(Capability.SPREAD_PARTITIONS)) {
+                writes.add(SpreadStreams.of(name));
+            }
+            writes.add(
+                    MetadataWrite.put(kind.table(), name, Definition.encode(next.settings()))
+                            .ifRevision(revision));
+            MetadataStore.Commit commit = MetadataCalls.await(store.commit(writes));
             revision = commit.revision();
             lagging = commit.laggingNodes();
         }

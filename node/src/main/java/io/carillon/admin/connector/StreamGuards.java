@@ -84,6 +84,11 @@ final class StreamGuards {
         }
     }
 
+    /** Whether no shard has messages that a new definition would adopt. */
+    static boolean isUnused(ConnectorQueues stored) {
+        return stored.getMessages() == 0 && !isUnknown(stored);
+    }
+
     private record Limit(String key, ToLongFunction<StreamConfig> value, long used) {}
 
     private static long trimmedAt(StreamConfig config) {

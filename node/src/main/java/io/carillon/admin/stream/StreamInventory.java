@@ -38,6 +38,7 @@ record StreamInventory(
                                 all.addSizesBuilder()
                                         .setName(id.name())
                                         .setGeneration(id.generation())
+                                        .setSpread(id.spread())
                                         .setPartitions(id.partitions())
                                         .setMessages(size.messages())
                                         .setBytes(size.bytes())
@@ -65,7 +66,11 @@ record StreamInventory(
             shards = part.getCoverage().getShards();
             for (StreamSizes.Size each : part.getSizesList()) {
                 sizes.merge(
-                        new StreamId(each.getName(), each.getGeneration(), each.getPartitions()),
+                        new StreamId(
+                                each.getName(),
+                                each.getGeneration(),
+                                each.getPartitions(),
+                                each.getSpread()),
                         new StreamSize(
                                 each.getMessages(),
                                 each.getBytes(),
@@ -111,7 +116,7 @@ record StreamInventory(
         StreamSize size = size(id);
         long unavailable =
                 IntStream.range(0, id.partitions())
-                        .filter(each -> !ledShards.contains(StreamId.shardOf(each, shards)))
+                        .filter(each -> !ledShards.contains(id.shardOf(each, shards)))
                         .count();
         StreamInfo.Builder info =
                 StreamInfo.newBuilder()

@@ -9,6 +9,7 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.metadata.SpreadStreams;
 import io.carillon.metadata.store.MetadataMessage.Found;
 import io.carillon.metadata.store.MetadataMessage.Retry;
 import io.carillon.metadata.store.Replication.Acknowledged;
@@ -137,12 +138,19 @@ public final class ReplicatedMetadata implements MetadataStore, AutoCloseable {
         return row == null ? FeatureLevel.INITIAL : row.value()[0];
     }
 
-    private static CompletableFuture<Acknowledged> writeLevel(
+    private CompletableFuture<Acknowledged> writeLevel(
             Replication running, int level, long deadlineMillis) {
         MetadataWrite write =
                 MetadataWrite.put(
                         MetadataLayout.CLUSTER, MetadataLayout.LEVEL, new byte[] {(byte) level});
-        return running.write(MetadataLayout.GLOBAL_SHARD, true, List.of(write), deadlineMillis);
+        boolean hadNoStreams =
+                committedLevel() < Capability.STREAMS.level()
+                        && level >= Capability.SPREAD_PARTITIONS.level();
+        return running.write(
+                MetadataLayout.GLOBAL_SHARD,
+                true,
+                hadNoStreams ? List.of(SpreadStreams.all(), write) : List.of(write),
+                deadlineMillis);
     }
 
     /** Answers a peer's {@link MetadataPeers#call}. */

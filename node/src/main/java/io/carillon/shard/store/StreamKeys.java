@@ -10,7 +10,7 @@ import java.util.List;
  * The rows of one stream partition in {@link Spaces#COUNTERS}: shard, {@code s}, kind, stream key,
  * partition, rest. Written from feature level 3 on.
  */
-public record StreamKeys(int shard, long stream, int partition) {
+public record StreamKeys(int shard, long stream, int partition, boolean spread) {
 
     /** The partition's checkpoint. */
     public static final char CHECKPOINT = 'c';
@@ -26,6 +26,9 @@ public record StreamKeys(int shard, long stream, int partition) {
 
     public static final List<Character> KINDS = List.of(CHECKPOINT, INDEX, LOG, TOPIC_COUNT);
 
+    /** Set in the partition's number, so that a restore can place each row by its key. */
+    private static final int SPREAD = 0x4000;
+
     private static final int KIND_BYTES = 4;
     private static final int PREFIX_BYTES = KIND_BYTES + Long.BYTES + Short.BYTES;
 
@@ -37,7 +40,15 @@ public record StreamKeys(int shard, long stream, int partition) {
     }
 
     public static int partitionOf(byte[] key) {
-        return ByteBuffer.wrap(key).getShort(KIND_BYTES + Long.BYTES);
+        return ByteBuffer.wrap(key).getShort(KIND_BYTES + Long.BYTES) & ~SPREAD;
+    }
+
+    /** The stream's key if it is spread, otherwise 0. */
+    public static long placementOf(byte[] key) {
+        ByteBuffer fields = ByteBuffer.wrap(key);
+        return (fields.getShort(KIND_BYTES + Long.BYTES) & SPREAD) == 0
+                ? 0
+                : fields.getLong(KIND_BYTES);
     }
 
     public static String topicOf(byte[] indexKey) {
@@ -99,6 +110,6 @@ public record StreamKeys(int shard, long stream, int partition) {
         return ByteBuffer.allocate(PREFIX_BYTES + restBytes)
                 .put(first(shard, kind))
                 .putLong(stream)
-                .putShort((short) partition);
+                .putShort((short) (spread ? partition | SPREAD : partition));
     }
 }

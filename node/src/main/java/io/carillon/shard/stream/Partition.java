@@ -47,7 +47,12 @@ final class Partition {
         this.shard = shard;
         this.state = state;
         this.onChange = onChange;
-        this.keys = new StreamKeys(shard.number(), state.id.stream().key(), state.id.number());
+        this.keys =
+                new StreamKeys(
+                        shard.number(),
+                        state.id.stream().key(),
+                        state.id.number(),
+                        state.id.stream().spread());
         this.via = DeduplicationTable.STREAM + state.id.stream().name() + "/" + state.id.number();
         this.log = new PartitionLog(shard.store(), keys);
         this.index = new TopicIndex(shard.store(), keys);

@@ -106,7 +106,7 @@ final class StreamBudget implements BudgetMonitor.History {
                 * IntStream.range(0, all)
                         .filter(
                                 each ->
-                                        StreamId.shardOf(each, shard.shardCount())
+                                        spec.id().shardOf(each, shard.shardCount())
                                                 == shard.number())
                         .count()
                 / all;

@@ -34,7 +34,7 @@ public final class StreamCopier {
                 row = state.encode();
             }
         }
-        short shard = (short) StreamId.shardOf(partition, shards);
+        short shard = (short) StreamId.shardOf(StreamKeys.placementOf(key), partition, shards);
         target.put(Spaces.COUNTERS, ByteBuffer.wrap(key.clone()).putShort(shard).array(), row);
     }
 }

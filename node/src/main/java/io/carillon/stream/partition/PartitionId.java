@@ -8,7 +8,7 @@ import io.carillon.stream.StreamId;
 public record PartitionId(StreamId stream, int number) {
 
     public int shard(int shardCount) {
-        return StreamId.shardOf(number, shardCount);
+        return stream.shardOf(number, shardCount);
     }
 
     public FieldWriter putTo(FieldWriter out) {

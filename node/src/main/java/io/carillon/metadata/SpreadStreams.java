@@ -1,0 +1,30 @@
+package io.carillon.metadata;
+
+/**
+ * Records which streams are spread. All others begin in shard 0, as they did before feature level
+ * 4.
+ */
+public final class SpreadStreams {
+    /** A row for each such name. It outlives the stream. */
+    public static final MetadataTable TABLE = MetadataTable.global("spread-streams");
+
+    private static final String ALL = "*";
+
+    private SpreadStreams() {}
+
+    /** Belongs in the batch that creates a stream, if no messages are stored under its name. */
+    public static MetadataWrite of(String name) {
+        return MetadataWrite.put(TABLE, name, new byte[] {1});
+    }
+
+    /**
+     * For a cluster that cannot have earlier streams. This includes those in configuration files.
+     */
+    public static MetadataWrite all() {
+        return of(ALL);
+    }
+
+    public static boolean contains(MetadataStore store, String name) {
+        return store.local(TABLE).containsKey(ALL) || store.local(TABLE).containsKey(name);
+    }
+}
