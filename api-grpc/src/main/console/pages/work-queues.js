@@ -20,7 +20,7 @@ export function workQueues(view) {
     Strategy: (each) => each.strategy,
     Node: (each) => each.node || badge('bad', 'unavailable'),
     '>Workers': (each) => count(each.workers),
-    '>Backlog': (each) => html`<a href=${address('client', { id: each.clientId })}>${count(each.messages)}</a>`,
+    '>Backlog': (each) => (each.partitions.length > 1 ? count(each.messages) : backlog(each)),
     '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
     '>Dead letters': (each) =>
       html`<a href=${address('dead-letters', { 'work-queue': each.name })}>${count(each.deadLetters)}</a>`,
@@ -40,11 +40,35 @@ export function workQueues(view) {
       <section>
         ${missing(found)}
         ${table('Work queues', found?.queues, columns, 'No work queues. A work queue keeps each message until a worker acknowledges it.')}
-      </section>`,
+      </section>
+      ${found?.queues.filter((each) => each.partitions.length > 1).map(partitions)}`,
   );
   view.poll(3000, async () => {
     found = await call('WorkQueueService/ListWorkQueues');
   });
+}
+
+/** @param {Pick<WorkQueue, 'clientId' | 'messages'>} queue */
+function backlog(queue) {
+  return html`<a href=${address('client', { id: queue.clientId })}>${count(queue.messages)}</a>`;
+}
+
+/** @param {WorkQueue} queue */
+function partitions(queue) {
+  /** @type {Record<string, (partition: WorkQueue['partitions'][number]) => unknown>} */
+  const columns = {
+    Partition: (each) => name(each.clientId),
+    Node: (each) => each.node || badge('bad', 'unavailable'),
+    State: (each) => (each.waiting ? 'waiting for earlier jobs' : 'active'),
+    '>Backlog': backlog,
+    '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
+    '>Dead letters': (each) => count(each.deadLetters),
+  };
+  const title = `Partitions of ${queue.name}`;
+  return html`<section>
+    <h2>${title}</h2>
+    ${table(title, queue.partitions, columns, '')}
+  </section>`;
 }
 
 /** @param {WorkQueue} queue */

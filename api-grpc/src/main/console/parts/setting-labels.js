@@ -85,6 +85,7 @@ const GROUPS = [
     title: 'Throughput and retries',
     labels: {
       parallel: 'Parallel queues',
+      partitions: 'Partitions',
       maxInflight: 'Maximum in-flight messages',
       'batch.maxMessages': 'Messages per batch',
       'batch.maxBytes': 'Maximum batch size',

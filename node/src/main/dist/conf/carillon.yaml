@@ -582,13 +582,15 @@ workQueues:
     #filter: jobs/# # example
     # How a worker is chosen: round-robin, least-loaded, sticky-topic or sticky-publisher
     #strategy: round-robin
+    # Shards over which the queue is spread; it can be raised, but not lowered
+    #partitions: 1
     # Unacknowledged messages per worker
     #maxInflight: 64
     # Time that a worker may spend on one message before it is disconnected
     #ackTimeout: 5m
     # Failed deliveries after which a message becomes a dead letter
     #maxDeliveries: 5
-    # Capacity of the queue, and of its dead-letter queue
+    # Capacity of each partition, and of its dead-letter queue
     #maxMessages: 1000000
     # The same in bytes
     #maxBytes: 1GiB
@@ -675,7 +677,7 @@ sinks:
     #topics: sensors/# # example
     # Also forward existing retained messages when a filter is added
     #retained: false
-    # Number of parallel queues, partitioned by topic; fixed when the sink first starts
+    # Number of parallel queues, partitioned by topic; it can be raised, but not lowered
     #parallel: 1
     # Overflow policy for a full queue: slow (apply backpressure to publishers) or drop (the sink misses messages)
     #whenFull: slow

@@ -143,8 +143,8 @@ rows:
       - timeseries: Work queue backlog
         help: Unacknowledged messages and dead letters of each work queue.
         queries:
-          "{{queue}}": max by (queue) (carillon_work_queue_messages{$on})
-          "{{queue}} dead letters": max by (queue) (carillon_work_queue_dead_letters{$on})
+          "{{queue}}": sum by (queue) (carillon_work_queue_messages{$on})
+          "{{queue}} dead letters": sum by (queue) (carillon_work_queue_dead_letters{$on})
       - timeseries: Work queue lag
         help: Age of each work queue's oldest unacknowledged message.
         unit: s

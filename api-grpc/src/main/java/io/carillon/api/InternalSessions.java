@@ -25,6 +25,11 @@ public final class InternalSessions {
         return prefix(sink) + index;
     }
 
+    /** The same for a sink that was created with so many queues, and may have gained more. */
+    public static String sinkQueue(String sink, int index, int parallel) {
+        return prefix(sink) + (index < parallel ? "" : "+") + index;
+    }
+
     /** True for the queues and the dead-letter queues of that sink. */
     public static boolean belongsToSink(String clientId, String sink) {
         return clientId.startsWith(prefix(sink));

@@ -54,7 +54,8 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks, Definitions<SinkConfig>
         long end = end(queue, range);
         DeadLetterPage.Builder page = DeadLetterPage.newBuilder();
         long next = end;
-        int index = isSink(queue) ? describe(queue).session().index() : 0;
+        int index =
+                isSink(queue) ? describe(queue).session().index() : QueueKind.addedIndexOf(queue);
         int bytes = 0;
         for (Letter each :
                 Await.answer(

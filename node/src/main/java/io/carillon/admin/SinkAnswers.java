@@ -91,6 +91,7 @@ public record SinkAnswers(
                         .setClientId(session.clientId())
                         .setNode(node)
                         .setParallel(session.parallel())
+                        .setPartitions(info.layout().target())
                         .setWaitingMessages(info.messages())
                         .setWaitingBytes(info.bytes())
                         .setDeadLetterMessages(info.deadLetters().messages())

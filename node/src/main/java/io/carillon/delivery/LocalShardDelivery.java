@@ -87,7 +87,7 @@ public final class LocalShardDelivery implements ShardDelivery {
             @Nullable PublishReceipt receipt) {
         for (LoopTargets each : deliveryLoops) {
             if (each.deliveryLoop() >= firstShardLoop
-                    && each.wants(publication.message().topic())) {
+                    && each.wants(publication.message().topic(), publication.addresses())) {
                 deliver(publication, each.deliveryLoop(), each.targets(), receipt);
             }
         }

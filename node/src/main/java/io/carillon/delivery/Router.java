@@ -15,6 +15,7 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -52,6 +53,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final BooleanSupplier certificateAuthors;
     private final StreamCatalog catalog;
     private final Provenance provenance;
+    private final PartitionLayouts layouts;
     private final BooleanSupplier trustsSelections;
     private final LongAdder certificates = new LongAdder();
 
@@ -76,6 +78,7 @@ public final class Router implements MessageRouter, ShardRouter {
         this.certificateAuthors = features.gate(Capability.SPARKPLUG_AUTHORS);
         this.provenance = features.provenance();
         this.catalog = features.streams();
+        this.layouts = features.layouts();
         this.trie = trie;
         trie.announceScopesWhen(features.gate(Capability.READ_SCOPES));
         this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
@@ -221,7 +224,13 @@ public final class Router implements MessageRouter, ShardRouter {
                 selection.isEmpty() ? List.of() : deliverToChosen(publication, selection);
         List<StreamSpec> streams = catalog.matching(publication.message().topic());
         if (further || !members.isEmpty() || !chosen.isEmpty() || !streams.isEmpty()) {
-            deliver(publication, deliveryLoops, members, chosen, streams, receipt);
+            deliver(
+                    layouts.address(publication, selection),
+                    deliveryLoops,
+                    members,
+                    chosen,
+                    streams,
+                    receipt);
             return null;
         }
         return match.isEmpty() && selection.isEmpty() ? NO_SUBSCRIBERS : STORED;
@@ -244,7 +253,7 @@ public final class Router implements MessageRouter, ShardRouter {
     public SharedSelection choose(Topic topic) {
         SharedGroup[] groups = trie.hasGroups() ? trie.match(topic).groups() : NO_GROUPS;
         if (groups.length == 0) {
-            return SharedSelection.EMPTY;
+            return layouts.pin(topic, SharedSelection.EMPTY);
         }
         List<SharedSelection.One> each = new ArrayList<>(groups.length);
         for (SharedGroup group : groups) {
@@ -253,7 +262,7 @@ public final class Router implements MessageRouter, ShardRouter {
                 each.add(one(group.filter(), member));
             }
         }
-        return new SharedSelection(each, true);
+        return layouts.pin(topic, new SharedSelection(each, true));
     }
 
     @Override
@@ -276,7 +285,7 @@ public final class Router implements MessageRouter, ShardRouter {
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
         if (certificate != null) {
             retryStamped(
-                    certificateOf(publication, certificate), SharedSelection.EMPTY, whole.share());
+                    certificateOf(publication, certificate), SharedSelection.NONE, whole.share());
         }
         if (publication.retain()) {
             shardDelivery.retain(publication, whole);
@@ -286,7 +295,7 @@ public final class Router implements MessageRouter, ShardRouter {
                         .filter(each -> shardDelivery.isShard(each.deliveryLoop()))
                         .toArray(LoopTargets[]::new);
         shardDelivery.deliver(
-                publication,
+                layouts.address(publication, selection),
                 shards,
                 List.of(),
                 selection.inShards().each(),
@@ -377,7 +386,9 @@ public final class Router implements MessageRouter, ShardRouter {
         List<SharedSelection.One> further = new ArrayList<>(selection.each().size());
         for (SharedSelection.One one : selection.each()) {
             Target member = one.target();
-            if (member == null || !deliverAtEventLoop(publication, member)) {
+            if (member == null
+                    ? !(one.selected() instanceof SelectedMember.AmongPartitions)
+                    : !deliverAtEventLoop(publication, member)) {
                 further.add(one);
             }
         }

@@ -53,7 +53,6 @@ import io.carillon.storage.rocks.SpaceReclaimer;
 import io.carillon.storage.rocks.TableScrubber;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -215,8 +214,7 @@ public final class Broker implements AutoCloseable {
                                             core.shards().diskSpace().budget()::borrowers),
                                     StreamMetrics.table(
                                             core.shards().features().streams(), core.time()),
-                                    WorkQueueMetrics.table(
-                                            () -> Map.copyOf(core.shardMetrics().workQueues))))
+                                    WorkQueueMetrics.table(core.shardMetrics()::workQueues)))
                     .show(deployment.tables());
         }
         if (config.get(CanaryKeys.ENABLED)) {

@@ -33,6 +33,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
+import io.carillon.shard.api.PartitionLayouts;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import java.util.Map;
@@ -203,6 +204,15 @@ public final class ClientService implements ConnectionHandlers {
         core.connectors()
                 .workQueues()
                 .listen(() -> connections.workQueuesChanged(environment.background()));
+        core.connectors()
+                .store()
+                .watch(
+                        PartitionLayouts.TABLE,
+                        names -> {
+                            if (!names.isEmpty()) {
+                                connections.workQueuesChanged(environment.background());
+                            }
+                        });
         if (config.get(ClusterKeys.ENABLED)) {
             core.access().stored().failFastWhile(core.readiness()::reasons);
         }

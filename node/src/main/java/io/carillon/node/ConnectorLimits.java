@@ -66,6 +66,7 @@ final class ConnectorLimits {
             // An existing sink keeps its queues if parallel is lowered.
             for (int i = 0; i < SinkConfig.PARALLEL_MAX; i++) {
                 queues.put(SinkSession.clientId(sink.name(), i), limits);
+                queues.put(QueueKind.SINK.addedPartitionId(sink.name(), i), limits);
             }
         }
         return queues;

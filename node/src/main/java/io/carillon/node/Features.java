@@ -22,7 +22,9 @@ import io.carillon.net.connection.ClientFeatures;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Provenance;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.WorkQueueSpec;
@@ -44,6 +46,7 @@ final class Features {
 
     static ShardFeatures shards(CarillonConfig config, Connectors connectors, InstantSource clock) {
         FeatureLevel level = connectors.store().features();
+        PartitionLayouts layouts = DeclaredPartitions.of(connectors);
         boolean presence = config.get(SysKeys.PRESENCE);
         return new ShardFeatures(
                         new DelaySettings(
@@ -58,15 +61,17 @@ final class Features {
                         new SharedSettings(
                                 config.get(MqttKeys.SHARED_MAX_BACKLOG),
                                 config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
-                        workQueues(connectors, config.get(ClusterKeys.SHARDS)),
+                        workQueues(connectors, layouts, config.get(ClusterKeys.SHARDS)),
                         level::allows,
                         config.get(MqttKeys.QUEUE_RESERVE_BYTES))
+                .withLayouts(layouts)
                 .withProvenance(
                         new Provenance(
                                 config.find(ProvenanceKeys.FILTERS).orElse(List.of()), clock));
     }
 
-    private static DeclaredQueues workQueues(Connectors connectors, int shards) {
+    private static DeclaredQueues workQueues(
+            Connectors connectors, PartitionLayouts layouts, int shards) {
         Definitions<WorkQueueConfig> definitions = connectors.workQueues();
         DeclaredQueues declared =
                 new DeclaredQueues(
@@ -86,12 +91,19 @@ final class Features {
                                                 each ->
                                                         WorkQueueSpec.of(
                                                                 each,
+                                                                layouts.of(
+                                                                                QueueKind.WORK_QUEUE
+                                                                                        .clientId(
+                                                                                                each
+                                                                                                        .name()),
+                                                                                1)
+                                                                        .target(),
                                                                 id -> Shards.number(id, shards)))
                                         .toList());
                     }
                 };
         definitions.listen(update);
-        update.run();
+        connectors.store().watch(PartitionLayouts.TABLE, _ -> update.run());
         return declared;
     }
 

@@ -15,6 +15,8 @@ import io.carillon.session.PublishAttempt;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.stream.partition.PartitionId;
+import io.carillon.topic.PartitionAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,9 @@ final class PublishingFields {
 
     /** Beside that QoS: an attempt follows the attachment. From feature level 4 on. */
     private static final int ATTEMPT = 4;
+
+    /** Likewise: partition addresses follow the attempt. */
+    private static final int ADDRESSED = 8;
 
     private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
@@ -60,7 +65,8 @@ final class PublishingFields {
         Principal principal = publication.principal();
         int arrival = clock.arrivalOf(publication.message());
         PublishAttempt attempt = publication.attempt();
-        boolean timed = arrival != 0 || attempt != null;
+        List<PartitionAddress> addresses = publication.addresses();
+        boolean timed = arrival != 0 || attempt != null || !addresses.isEmpty();
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
@@ -72,7 +78,10 @@ final class PublishingFields {
                                 | bits(publication.source())
                                 | (samePublisher ? SAME_PUBLISHER : 0));
         if (timed) {
-            out.putByte(publication.qos().level() | (attempt == null ? 0 : ATTEMPT))
+            out.putByte(
+                            publication.qos().level()
+                                    | (attempt == null ? 0 : ATTEMPT)
+                                    | (addresses.isEmpty() ? 0 : ADDRESSED))
                     .putNumber(Integer.toUnsignedLong(arrival));
         }
         if (!samePublisher) {
@@ -92,6 +101,14 @@ final class PublishingFields {
         if (attempt != null) {
             out.putNumber(attempt.attachment() ^ sentAttachment(publication))
                     .putNumber(attempt.restarts());
+        }
+        if (!addresses.isEmpty()) {
+            out.putNumber(addresses.size());
+            addresses.forEach(
+                    each ->
+                            out.putNumber(each.consumer())
+                                    .putByte(each.index())
+                                    .putByte(each.count()));
         }
         List<Part> parts = publishing.parts();
         out.putNumber(parts.size());
@@ -132,6 +149,8 @@ final class PublishingFields {
                 (extended & ATTEMPT) == 0
                         ? null
                         : new PublishAttempt(in.getNumber() ^ attachment, in.getNumber());
+        List<PartitionAddress> addresses =
+                (extended & ADDRESSED) == 0 ? List.of() : getAddresses(in);
         Part[] parts = new Part[in.getCount()];
         long sender =
                 parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
@@ -149,8 +168,16 @@ final class PublishingFields {
                         sequence,
                         principal,
                         source(flags),
-                        attempt);
+                        attempt,
+                        addresses);
         return new Publishing(receipt, sender, publication, List.of(parts));
+    }
+
+    private static List<PartitionAddress> getAddresses(FieldReader in) {
+        PartitionAddress[] addresses = new PartitionAddress[in.getCount()];
+        Arrays.setAll(
+                addresses, _ -> new PartitionAddress(in.getNumber(), in.getByte(), in.getByte()));
+        return List.of(addresses);
     }
 
     private static int bits(Publication.Source source) {

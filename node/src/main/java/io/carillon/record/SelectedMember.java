@@ -19,6 +19,15 @@ public sealed interface SelectedMember {
     /** A transient session of one incarnation of a node, identified by its negative start ID. */
     record OnNode(String sharedFilter, long start) implements SelectedMember {}
 
+    /**
+     * The number of partitions that a work queue or sink had. From feature level 4 on.
+     *
+     * @param sharedFilter the consumer's name after a U+0000, which no filter contains
+     */
+    record AmongPartitions(String sharedFilter, int count) implements SelectedMember {
+        public static final String PREFIX = "\0";
+    }
+
     static void putAll(FieldWriter row, List<SelectedMember> picks) {
         row.putNumber(picks.size());
         for (SelectedMember selected : picks) {
@@ -27,6 +36,7 @@ public sealed interface SelectedMember {
                             switch (selected) {
                                 case InShard(String _, int shard) -> shard;
                                 case OnNode(String _, long start) -> start;
+                                case AmongPartitions(String _, int count) -> count;
                             });
         }
     }
@@ -37,7 +47,13 @@ public sealed interface SelectedMember {
         for (int i = 0; i < count; i++) {
             String filter = row.getText();
             long place = row.getNumber(Long.MIN_VALUE, Integer.MAX_VALUE);
-            picks.add(place < 0 ? new OnNode(filter, place) : new InShard(filter, (int) place));
+            if (place < 0) {
+                picks.add(new OnNode(filter, place));
+            } else if (filter.startsWith(AmongPartitions.PREFIX)) {
+                picks.add(new AmongPartitions(filter, (int) place));
+            } else {
+                picks.add(new InShard(filter, (int) place));
+            }
         }
         return picks;
     }

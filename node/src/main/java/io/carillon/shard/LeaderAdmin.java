@@ -301,6 +301,7 @@ public final class LeaderAdmin {
                 shard.settings().qos0WhileOffline(),
                 client.decisions(),
                 sink == null ? null : sink.session,
+                sink == null ? 0 : client.requireSubscriber().partition().layout().count(),
                 shard.loans().mayBorrow(client.requireSubscriber()),
                 shard.loans().gap(session.row().session()));
     }

@@ -17,6 +17,7 @@ import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.state.SinkStates;
@@ -47,6 +48,17 @@ final class LeaderSinks {
         this.commands = commands;
     }
 
+    /** A sink does not grow while it is paused or gets retained messages. */
+    void tick() {
+        for (Client client : sessions.sinks()) {
+            DurableSubscriber queue = client.requireSubscriber();
+            if (!Objects.requireNonNull(client.sink()).session.paused()
+                    && queue.session().replays().isEmpty()) {
+                queue.partition().advanceGrowth(true);
+            }
+        }
+    }
+
     List<SinkQueueInfo> describe() {
         return sessions.sinks().stream().map(this::describe).toList();
     }
@@ -68,7 +80,8 @@ final class LeaderSinks {
                 oldestMillis,
                 sink.dropped,
                 sink.refused,
-                new LeaderDeadLetters(shard, sessions).size(sink.session));
+                new LeaderDeadLetters(shard, sessions).size(sink.session),
+                client.requireSubscriber().partition().layout());
     }
 
     /** See {@link SinkQueues#enrol}. */
@@ -190,8 +203,10 @@ final class LeaderSinks {
         SinkQueue queue = queue(session);
         Outbox outbox = outbox(session);
         commands.resumeReplay(client(session));
-        Runnable answer = () -> done.complete(queue.session.paused() ? 0 : outbox.readable());
-        if (queue.session.paused() || outbox.readable() == 0) {
+        boolean waiting = client(session).requireSubscriber().partition().isWaiting();
+        Runnable answer =
+                () -> done.complete(waiting || queue.session.paused() ? 0 : outbox.readable());
+        if (waiting || queue.session.paused() || outbox.readable() == 0) {
             queue.whenWoken(answer);
         } else {
             answer.run();

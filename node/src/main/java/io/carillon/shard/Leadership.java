@@ -275,6 +275,7 @@ final class Leadership {
             retaining.tick();
             deduplication.tick();
             workQueues.tick();
+            sinks().tick();
             outbox.tick();
             fillOutbox();
             messageExpiry.tick();

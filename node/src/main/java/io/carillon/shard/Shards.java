@@ -208,6 +208,10 @@ public final class Shards implements SessionOwner, RetainedSource {
         return settings.features();
     }
 
+    boolean isClustered() {
+        return settings.isClustered();
+    }
+
     @Override
     public @Nullable String fullDisk() {
         return diskSpace.fullDisk();

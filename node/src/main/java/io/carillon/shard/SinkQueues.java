@@ -1,9 +1,12 @@
 package io.carillon.shard;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Queued;
 import io.carillon.shard.api.DeadLetterSession;
+import io.carillon.shard.api.PartitionLayout;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +33,28 @@ public final class SinkQueues {
 
     public DeadLetterQueues deadLetters() {
         return new DeadLetterQueues(shards);
+    }
+
+    /** {@code parallel} applies if the sink has never grown. */
+    public PartitionLayout layout(String sink, int parallel) {
+        return shards.features().layouts().of(QueueKind.SINK.clientId(sink), parallel);
+    }
+
+    /**
+     * The number of queues with which a sink is created. These are placed by hash. If two would
+     * share a shard, it starts with one and grows, since added queues get consecutive shards.
+     */
+    public int initialQueues(String sink, int parallel) {
+        long used =
+                IntStream.range(0, parallel)
+                        .map(index -> shards.number(SinkSession.clientId(sink, index)))
+                        .distinct()
+                        .count();
+        return used < Math.min(parallel, shards.count())
+                        && shards.isClustered()
+                        && shards.features().allows(Capability.SPREAD_PARTITIONS)
+                ? 1
+                : parallel;
     }
 
     /** Whether this node leads the shard of a queue, be the queue there or not. */

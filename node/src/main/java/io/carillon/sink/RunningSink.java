@@ -3,6 +3,8 @@ package io.carillon.sink;
 import static io.carillon.sink.QueueLost.await;
 
 import io.carillon.config.sink.WhenFull;
+import io.carillon.metadata.Capability;
+import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import java.util.HashMap;
@@ -130,21 +132,31 @@ final class RunningSink {
                         sessions.put(
                                 each.session().index(), each.session().with(holdsBack, false)));
         int configured = sink.config().parallel();
-        int parallel = own.isEmpty() ? configured : own.getFirst().session().parallel();
-        if (parallel != configured && !warned) {
+        int initial = sink.queues().initialQueues(sink.name(), configured);
+        PartitionLayout layout =
+                sink.queues()
+                        .layout(
+                                sink.name(),
+                                own.isEmpty() ? initial : own.getFirst().session().parallel());
+        if (!warned
+                && (layout.target() > configured
+                        || (layout.target() < configured
+                                && !sink.host().features().allows(Capability.SPREAD_PARTITIONS)))) {
             warned = true;
             LOG.warn(
-                    "sink {} keeps the {} queues that it was created with and ignores parallel: {}; create a sink with a new name to change that",
+                    "sink {} keeps its {} queues and ignores parallel: {}; the number can only be raised, from feature level 4 on",
                     sink.name(),
-                    parallel,
+                    layout.target(),
                     configured);
         }
-        for (int index = 0; index < parallel; index++) {
-            if (!sessions.containsKey(index)
-                    && await(sink.queues().leads(SinkSession.clientId(sink.name(), index)))) {
-                int count = own.isEmpty() && index > 0 ? storedParallel(sink) : parallel;
-                if (index < count) {
-                    sessions.put(index, sink.newSession(index, count));
+        boolean known = !own.isEmpty() || layout.target() > layout.base();
+        for (int index = 0; index < (known ? layout.target() : configured); index++) {
+            String id =
+                    SinkSession.clientId(sink.name(), index, known ? layout.base() : configured);
+            if (!sessions.containsKey(index) && await(sink.queues().leads(id))) {
+                int base = known || index == 0 ? layout.base() : storedParallel(sink, initial);
+                if (known || index < base) {
+                    sessions.put(index, sink.newSession(index, base));
                 }
             }
         }
@@ -152,10 +164,10 @@ final class RunningSink {
     }
 
     /** The first queue decides, since nodes may be configured differently. 0 until it is found. */
-    private static int storedParallel(SinkSetup sink) {
+    private static int storedParallel(SinkSetup sink, int initial) {
         return sink.host()
                 .queuesElsewhere()
                 .map(all -> all.getOrDefault(SinkSession.clientId(sink.name(), 0), 0))
-                .orElse(sink.config().parallel());
+                .orElse(initial);
     }
 }

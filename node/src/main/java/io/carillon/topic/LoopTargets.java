@@ -1,6 +1,7 @@
 package io.carillon.topic;
 
 import io.carillon.mqtt.packet.Topic;
+import java.util.List;
 
 /**
  * The targets of a message that one loop owns: what is handed to that loop as one task. Immutable.
@@ -10,7 +11,12 @@ import io.carillon.mqtt.packet.Topic;
  */
 public record LoopTargets(int deliveryLoop, Targets targets) {
     /** False if all of them want only other partitions. */
-    public boolean wants(Topic topic) {
-        return Partitions.of(targets).contains(topic);
+    public boolean wants(Topic topic, List<PartitionAddress> addresses) {
+        return Partitions.of(targets).contains(topic, addresses);
+    }
+
+    /** The same for a message that is not addressed yet. */
+    public boolean mayWant(Topic topic) {
+        return Partitions.of(targets).mayContain(topic);
     }
 }

@@ -1,27 +1,45 @@
 package io.carillon.topic;
 
 import io.carillon.mqtt.packet.Topic;
+import java.util.List;
 
 /**
  * The part of a filter's topics that a subscriber wants, chosen by topic hash, as for the queues of
  * a parallel sink. A publisher's node sends the other topics not at all.
  *
+ * @param count the partitions over which messages without a {@link PartitionAddress} are hashed
  * @param mask a bit for each wanted partition
+ * @param consumer whose addresses apply; 0 if they belong to several consumers
  */
-public record Partitions(int count, int mask) {
-    public static final Partitions ALL = new Partitions(1, 1);
+public record Partitions(int count, int mask, long consumer) {
+    public static final int COUNT_MAX = Integer.SIZE;
+    public static final Partitions ALL = new Partitions(1, 1, 0);
 
     private static final int TARGETS_MAX = 64;
 
     /** One of so many partitions. */
-    public static Partitions one(int index, int count) {
-        return count > Integer.SIZE ? ALL : new Partitions(count, 1 << index);
+    public static Partitions one(int index, int count, long consumer) {
+        return new Partitions(count, 1 << index, consumer);
     }
 
     /** Must never change: the order of a sink's messages depends on it. */
     public static int indexOf(Topic topic, int count) {
-        int hash = topic.name().hashCode() * 0x9E3779B9;
-        return Math.floorMod(hash ^ hash >>> 16, count);
+        return indexOf(topic.name().hashCode(), count, count);
+    }
+
+    /**
+     * The same after growth from {@code base} to {@code count}. Keys move only to new partitions.
+     */
+    public static int indexOf(int keyHash, int base, int count) {
+        for (int index = count - 1; index >= base; index--) {
+            long draw = ((long) keyHash << 8 | index) * 0x9E3779B97F4A7C15L;
+            draw = (draw ^ draw >>> 32) * 0xBF58476D1CE4E5B9L;
+            if ((draw >>> 32) % (index + 1) == 0) {
+                return index;
+            }
+        }
+        int hash = keyHash * 0x9E3779B9;
+        return Math.floorMod(hash ^ hash >>> 16, base);
     }
 
     /** At least all that these targets want. */
@@ -36,17 +54,41 @@ public record Partitions(int count, int mask) {
                 if (next.isAll() || (!union.isAll() && next.count != union.count)) {
                     return ALL;
                 }
-                union = union.isAll() ? next : new Partitions(next.count, next.mask | union.mask);
+                union =
+                        union.isAll()
+                                ? next
+                                : new Partitions(
+                                        next.count,
+                                        next.mask | union.mask,
+                                        next.consumer == union.consumer ? next.consumer : 0);
+                if (union.isAll()) {
+                    return ALL;
+                }
             }
         }
         return union;
     }
 
     public boolean isAll() {
-        return count == 1;
+        return count == 1 && consumer == 0 && has(0);
     }
 
-    public boolean contains(Topic topic) {
-        return isAll() || (mask >>> indexOf(topic, count) & 1) != 0;
+    /** True also if the message's address decides. */
+    public boolean mayContain(Topic topic) {
+        return Integer.toUnsignedLong(mask) >>> count != 0 || contains(topic, List.of());
+    }
+
+    public boolean contains(Topic topic, List<PartitionAddress> addresses) {
+        for (int i = 0; i < addresses.size(); i++) {
+            PartitionAddress address = addresses.get(i);
+            if (address.consumer() == consumer || (consumer == 0 && has(address.index()))) {
+                return has(address.index());
+            }
+        }
+        return has(count == 1 ? 0 : indexOf(topic, count));
+    }
+
+    private boolean has(int index) {
+        return (mask >>> index & 1) != 0;
     }
 }

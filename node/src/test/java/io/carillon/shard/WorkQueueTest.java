@@ -58,7 +58,9 @@ class WorkQueueTest {
                         1 << 20,
                         new WorkQueueConfig.Retry(0, 1_000),
                         WorkQueueConfig.WhenFull.REJECT,
-                        null),
+                        null,
+                        1),
+                1,
                 id -> Shards.number(id, shards));
     }
 
@@ -316,7 +318,14 @@ class WorkQueueTest {
     static TestClient worker(TestNode node) {
         return TestClient.connect(
                 node,
-                node.shards.features().workQueues().all().getFirst().workerId(),
+                node.shards
+                        .features()
+                        .workQueues()
+                        .all()
+                        .getFirst()
+                        .partitions()
+                        .getFirst()
+                        .workerId(),
                 TestClient.Options.TRANSIENT);
     }
 
@@ -325,7 +334,11 @@ class WorkQueueTest {
         return TestSinks.result(
                         node,
                         new DeadLetterQueues(node.shards)
-                                .replay(spec.queueId(), 0, Long.MAX_VALUE, false))
+                                .replay(
+                                        spec.partitions().getFirst().queueId(),
+                                        0,
+                                        Long.MAX_VALUE,
+                                        false))
                 .count();
     }
 
@@ -337,6 +350,6 @@ class WorkQueueTest {
 
     private WorkQueueStatus status() {
         node.advanceSeconds(1);
-        return node.metrics.workQueues.get("q");
+        return node.metrics.workQueues().get("q");
     }
 }

@@ -61,7 +61,7 @@ class StreamFailoverTest {
         faults.start();
         // The first faults can keep the cluster from serving for the whole ten seconds.
         for (int step = 0;
-                step < 200 || (step < 2_000 && simulation.history().sent.size() < 20);
+                step < 200 || (step < 2_000 && simulation.history().sent.size() < 200);
                 step++) {
             proceed();
             publishers.stream()

@@ -109,7 +109,7 @@ final class SinkQueueTest {
     }
 
     @Test
-    void parallelQueuesShareTheTopicsAndKeepTheirNumber() throws Exception {
+    void parallelQueuesShareTheTopicsAndGrowOnceResumed() throws Exception {
         start("parallel=3", "retained=true");
         pause();
         publishToThirtyTopics("1");
@@ -124,16 +124,18 @@ final class SinkQueueTest {
                         .results()
                         .count(),
                 shown);
-        assertFalse(shown.contains("$sink/s/3"), shown);
+        assertFalse(shown.contains("$sink/s/+3"), shown);
         resume();
-        node.awaitCtl("passing +0 +60", "sink", "list");
+        node.awaitCtl("\\$sink/s/\\+7 +test +passing", "sink", "show", "s");
+        publishToThirtyTopics("3");
+        node.awaitCtl("passing +0 +90", "sink", "list");
         Map<String, String> byTopic =
-                service.taken(60).stream()
+                service.taken(90).stream()
                         .collect(
                                 Collectors.groupingBy(
                                         post -> post.header("Mqtt-Topic"),
                                         Collectors.mapping(Post::body, Collectors.joining())));
-        assertEquals(Collections.nCopies(30, "12"), List.copyOf(byTopic.values()));
+        assertEquals(Collections.nCopies(30, "123"), List.copyOf(byTopic.values()));
     }
 
     private void publishToThirtyTopics(String payload) throws IOException {

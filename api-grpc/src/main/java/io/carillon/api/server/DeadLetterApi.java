@@ -1,5 +1,6 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
 import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
@@ -14,6 +15,7 @@ import io.carillon.api.v1.ListDeadLettersResponse;
 import io.carillon.api.v1.Sink;
 import io.carillon.api.v1.SkipSinkMessagesRequest;
 import io.carillon.api.v1.SkipSinkMessagesResponse;
+import io.carillon.api.v1.WorkQueue;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -63,21 +65,23 @@ final class DeadLetterApi extends DeadLetterServiceGrpc.DeadLetterServiceImplBas
         return switch (kind) {
             case "", "sink" -> {
                 Sink sink = new SinkApi(nodes).find(name);
+                int created = sink.getQueuesCount() == 0 ? 1 : sink.getQueues(0).getParallel();
                 List<String> ids =
                         IntStream.range(0, SinkApi.parallel(sink))
-                                .mapToObj(index -> InternalSessions.sinkQueue(name, index))
+                                .mapToObj(index -> InternalSessions.sinkQueue(name, index, created))
                                 .toList();
                 yield new DeadLetterCalls(nodes, "sink", name, ids, sink.getQueuesList());
             }
             case "work-queue" ->
-                    single(
+                    calls(
                             kind,
                             name,
                             WorkQueueApi.list(nodes).getQueuesList().stream()
                                     .filter(each -> each.getName().equals(name))
-                                    .map(each -> queue(each.getClientId(), each.getNode())));
+                                    .flatMap(each -> each.getPartitionsList().stream())
+                                    .map(DeadLetterApi::queue));
             case "bridge" ->
-                    single(
+                    calls(
                             kind,
                             name,
                             BridgeApi.list(nodes).getBridgesList().stream()
@@ -90,7 +94,7 @@ final class DeadLetterApi extends DeadLetterServiceGrpc.DeadLetterServiceImplBas
         };
     }
 
-    private DeadLetterCalls single(String kind, String name, Stream<Sink.Queue> found)
+    private DeadLetterCalls calls(String kind, String name, Stream<Sink.Queue> found)
             throws Refused {
         List<Sink.Queue> queues = found.toList();
         if (queues.isEmpty()) {
@@ -99,7 +103,19 @@ final class DeadLetterApi extends DeadLetterServiceGrpc.DeadLetterServiceImplBas
                     "unknown %s %s; see carillonctl %s list".formatted(kind, name, kind));
         }
         return new DeadLetterCalls(
-                nodes, kind, name, List.of(queues.getFirst().getClientId()), queues);
+                nodes,
+                kind,
+                name,
+                queues.stream().map(Sink.Queue::getClientId).distinct().toList(),
+                queues);
+    }
+
+    private static Sink.Queue queue(WorkQueue.Partition partition) {
+        return queue(partition.getClientId(), partition.getNode()).toBuilder()
+                .setWaitingMessages(partition.getMessages() - partition.getInFlight())
+                .setOldest(
+                        Timestamps.fromSeconds(-partition.getOldestAgeSeconds())) // only compared
+                .build();
     }
 
     private static Sink.Queue queue(String clientId, String node) {

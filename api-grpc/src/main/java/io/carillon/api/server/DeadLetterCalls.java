@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
+import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Role;
 import io.carillon.api.between.DeadLetterPage;
@@ -116,7 +117,7 @@ final class DeadLetterCalls {
     }
 
     private Sink.Queue mostBlockedQueue() throws Refused {
-        if (!kind.equals("sink")) {
+        if (!kind.equals("sink") && queueCount == 1) {
             return queue(0);
         }
         List<Sink.Queue> all = new ArrayList<>();
@@ -133,12 +134,13 @@ final class DeadLetterCalls {
                         () ->
                                 new Refused(
                                         Code.FAILED_PRECONDITION,
-                                        "sink " + name + " has no queued message to skip"));
+                                        kind + " " + name + " has no queued message to skip"));
     }
 
     private Sink.Queue namedQueue(String clientId) throws Refused {
         for (int index = 0; index < queueCount; index++) {
-            if (clientId.equals(queueIds.get(index))) {
+            if (clientId.equals(queueIds.get(index))
+                    || clientId.equals(InternalSessions.sinkQueue(name, index))) {
                 return queue(index);
             }
         }

@@ -31,8 +31,11 @@ final class InternalSessionGuard {
             return;
         }
         for (WorkQueue queue : WorkQueueApi.list(nodes).getQueuesList()) {
-            if (clientId.equals(queue.getClientId())
-                    || clientId.equals(queue.getDeadLetterClientId())) {
+            if (queue.getPartitionsList().stream()
+                    .anyMatch(
+                            each ->
+                                    clientId.equals(each.getClientId())
+                                            || clientId.equals(each.getDeadLetterClientId()))) {
                 throw inUse(clientId, "work queue", queue.getName());
             }
         }

@@ -225,6 +225,9 @@ final class SinkApi extends SinkServiceImplBase {
     }
 
     static int parallel(Sink sink) {
-        return sink.getQueuesList().stream().mapToInt(Sink.Queue::getParallel).max().orElse(1);
+        return sink.getQueuesList().stream()
+                .mapToInt(each -> Math.max(each.getParallel(), each.getPartitions()))
+                .max()
+                .orElse(1);
     }
 }

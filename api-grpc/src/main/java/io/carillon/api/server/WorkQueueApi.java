@@ -9,13 +9,17 @@ import io.carillon.api.v1.ReplayWorkQueueRequest;
 import io.carillon.api.v1.ReplayWorkQueueResponse;
 import io.carillon.api.v1.WorkQueue;
 import io.carillon.api.v1.WorkQueueServiceGrpc;
+import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Lists work queues and replays their dead letters. */
 final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
+    private static final long REPLAY_SECONDS = 2;
+
     private final NodeFanOut nodes;
 
     WorkQueueApi(NodeFanOut nodes) {
@@ -50,8 +54,8 @@ final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
             for (WorkQueue queue : answer.getWorkQueues().getQueuesList()) {
                 byName.merge(
                         queue.getName(),
-                        queue,
-                        (one, other) -> one.getNode().isEmpty() ? other : one);
+                        WorkQueueTotals.withPartitions(queue),
+                        WorkQueueTotals::merge);
             }
         }
         return byName.values();
@@ -60,10 +64,35 @@ final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
     @Override
     public void replayWorkQueue(
             ReplayWorkQueueRequest request, StreamObserver<ReplayWorkQueueResponse> caller) {
+        Reply.one(caller, () -> request.hasPartition() ? replay(request) : replayAll(request));
+    }
+
+    private ReplayWorkQueueResponse replayAll(ReplayWorkQueueRequest request) throws Refused {
+        int partitions =
+                merge(nodes.ask(ListWorkQueuesRequest.getDefaultInstance()).answers().values())
+                        .stream()
+                        .filter(each -> each.getName().equals(request.getName()))
+                        .mapToInt(WorkQueue::getPartitionsCount)
+                        .findFirst()
+                        .orElse(1);
+        Deadline end = Deadline.after(REPLAY_SECONDS, TimeUnit.SECONDS);
+        ReplayWorkQueueResponse.Builder total = ReplayWorkQueueResponse.newBuilder();
+        for (int index = 0; index < partitions; index++) {
+            if (total.getMessages() > 0 && end.isExpired()) {
+                return total.setMore(true).build();
+            }
+            ReplayWorkQueueResponse part = replay(request.toBuilder().setPartition(index).build());
+            total.setMessages(total.getMessages() + part.getMessages())
+                    .setMore(total.getMore() || part.getMore());
+        }
+        return total.build();
+    }
+
+    private ReplayWorkQueueResponse replay(ReplayWorkQueueRequest request) throws Refused {
         Refused noLeader =
                 new Refused(
                         Code.UNAVAILABLE,
                         "the queue's shard has no leader; try again, and check carillonctl cluster status");
-        Reply.one(caller, () -> nodes.askLeader(request, noLeader).getWorkQueueReplayed());
+        return nodes.askLeader(request, noLeader).getWorkQueueReplayed();
     }
 }

@@ -71,7 +71,8 @@ public record ConnectorSteps(
         for (SinkQueueInfo queue : Await.answer(queues.describe())) {
             if (queue.session().sink().equals(name)) {
                 led.add(queue.session().clientId());
-                found.setParallel(queue.session().parallel())
+                found.setParallel(Math.max(found.getParallel(), queue.layout().target()))
+                        .setGrowing(queue.layout().isOpening())
                         .setMessages(
                                 found.getMessages()
                                         + queue.messages()

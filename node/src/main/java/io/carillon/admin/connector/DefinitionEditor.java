@@ -28,6 +28,8 @@ import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.metadata.SpreadStreams;
+import io.carillon.shard.api.PartitionLayouts;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.stream.StreamDeletions;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +116,7 @@ final class DefinitionEditor<C> {
         }
         Definition<C> stored = row.flatMap(definitions::parse).orElse(null);
         Definition<C> next = validate(name, request.getConfig(), stored, isPatch);
-        requireSameParallel(next, stored, queues);
+        checkPartitions(next, stored, queues);
         for (String key : next.settings().keySet()) {
             if (WorkQueueConfig.isPolicyKey(name, kind.prefix(name) + key)) {
                 MetadataCalls.require(
@@ -173,7 +175,7 @@ final class DefinitionEditor<C> {
             lagging = commit.laggingNodes();
         }
         if (request.getWait() && !request.getDryRun()) {
-            int queueCount = next.config() instanceof SinkConfig sink ? sink.parallel() : 1;
+            int queueCount = partitions(next);
             rollout.requireInEffect(revision, queueCount, lagging);
         } else if (isStream() && changed.contains("filter") && !lagging.isEmpty()) {
             change.addAllPendingNodes(fence(name));
@@ -225,6 +227,13 @@ final class DefinitionEditor<C> {
         related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
         if (!overridden && isStream()) {
             writes.add(StreamDeletions.of(name));
+        }
+        if (!overridden
+                && hasPartitions()
+                && store.features().allows(Capability.SPREAD_PARTITIONS)) {
+            QueueKind queue =
+                    kind.equals(ConnectorKind.SINK) ? QueueKind.SINK : QueueKind.WORK_QUEUE;
+            writes.add(MetadataWrite.delete(PartitionLayouts.TABLE, queue.clientId(name)));
         }
         MetadataStore.Commit commit = MetadataCalls.await(store.commit(writes));
         if (!overridden && !isStream()) {
@@ -300,21 +309,38 @@ final class DefinitionEditor<C> {
                                 .formatted(kind.noun(), name, expected));
     }
 
-    /** Topics are hashed to queues, so another count would reorder their messages. */
-    private void requireSameParallel(
+    private boolean hasPartitions() {
+        return kind.equals(ConnectorKind.SINK) || kind.equals(ConnectorKind.WORK_QUEUE);
+    }
+
+    private static int partitions(Definition<?> definition) {
+        return switch (definition.config()) {
+            case SinkConfig sink -> sink.parallel();
+            case WorkQueueConfig queue -> queue.partitions();
+            default -> 1;
+        };
+    }
+
+    private void checkPartitions(
             Definition<C> next, @Nullable Definition<C> stored, ConnectorQueues queues)
             throws Refused {
-        int existing =
-                stored != null && stored.config() instanceof SinkConfig before
-                        ? before.parallel()
-                        : queues.getParallel();
-        if (next.config() instanceof SinkConfig sink
-                && existing != 0
-                && existing != sink.parallel()) {
+        if (!hasPartitions()) {
+            return;
+        }
+        String key = kind.equals(ConnectorKind.SINK) ? "parallel" : "partitions";
+        int existing = stored == null ? queues.getParallel() : partitions(stored);
+        if (partitions(next) < existing) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
-                    "parallel is fixed at %d for sink %s; keep that value or create a sink with another name"
-                            .formatted(existing, sink.name()));
+                    "%s of %s %s is %d and cannot be lowered; keep that value or create a %s with another name"
+                            .formatted(key, kind.noun(), next.name(), existing, kind.noun()));
+        }
+        if (next.settings().containsKey("partitions")
+                || (existing > 0 && partitions(next) > existing)) {
+            MetadataCalls.require(
+                    store.features(),
+                    Capability.SPREAD_PARTITIONS,
+                    "changing %s of a %s".formatted(key, kind.noun()));
         }
     }
 

@@ -88,13 +88,17 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
         if (found.isEmpty() && sum(responses.answers().values()).getQueues() < queues) {
             found.add("a queue has no leader");
         }
+        if (sum(responses.answers().values()).getGrowing()) {
+            found.add("its new partitions are not open yet");
+        }
         return found;
     }
 
-    /** A work queue is in effect nowhere until its shard's leader has opened it. */
+    /** A work queue is in effect nowhere until the leaders of its partitions have opened them. */
     private boolean lacksLeader(NodeFanOut.Said responses) {
+        ConnectorQueues sum = sum(responses.answers().values());
         return kind.equals(ConnectorKind.WORK_QUEUE)
-                && sum(responses.answers().values()).getQueues() == 0;
+                && (sum.getGrowing() || sum.getQueues() < Math.max(1, sum.getParallel()));
     }
 
     /** Retries briefly while a queue is between two leaders. */
@@ -102,10 +106,17 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
         AtomicInteger deleted = new AtomicInteger();
         var _ =
                 nodes.askWhile(
-                        step(ConnectorStep.Action.DELETE_QUEUES),
-                        responses ->
-                                deleted.addAndGet(sum(responses.answers().values()).getQueues())
-                                        < expected);
+                        step(ConnectorStep.Action.DELETE_QUEUES).toBuilder()
+                                .setPartitions(expected)
+                                .build(),
+                        responses -> {
+                            if (kind.equals(ConnectorKind.WORK_QUEUE)) {
+                                // Its leaders also count what they deleted before.
+                                deleted.set(0);
+                            }
+                            return deleted.addAndGet(sum(responses.answers().values()).getQueues())
+                                    < expected;
+                        });
         if (deleted.get() < expected) {
             throw new Refused(
                     Code.UNAVAILABLE,
@@ -128,6 +139,7 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
             ConnectorQueues part = response.getConnectorQueues();
             sum.setReadOnly(sum.getReadOnly() || part.getReadOnly())
                     .setQueues(sum.getQueues() + part.getQueues())
+                    .setGrowing(sum.getGrowing() || part.getGrowing())
                     .setShards(Math.max(sum.getShards(), part.getShards()))
                     .setBytes(sum.getBytes() + part.getBytes())
                     .setOldestAgeMillis(

@@ -7,12 +7,20 @@ import io.carillon.api.between.ConnectorStep;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
+import io.carillon.metadata.Capability;
 import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.PartitionLayout;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.WorkQueueSpec;
-import java.util.List;
+import io.carillon.shard.api.WorkQueueSpec.Partition;
+import io.carillon.topic.Partitions;
+import java.util.OptionalLong;
 
-/** This node's part in a change of a work queue. Only the queue's leader has one. Calls block. */
+/**
+ * This node's part in a change of a work queue. Only the leaders of its partitions have one. Calls
+ * block.
+ */
 public record WorkQueueSteps(Definitions<WorkQueueConfig> definitions, Shards shards) {
     ConnectorQueues run(ConnectorStep step) throws Refused {
         Definition<WorkQueueConfig> defined = definitions.all().get(step.getName());
@@ -20,22 +28,49 @@ public record WorkQueueSteps(Definitions<WorkQueueConfig> definitions, Shards sh
                 ConnectorQueues.newBuilder()
                         .setReadOnly(defined != null && defined.isReadOnly())
                         .setRevision(defined == null ? 0 : defined.revision());
-        List<String> ids = WorkQueueSpec.clientIds(step.getName(), shards::number);
-        String queueId = ids.getLast();
-        if (!Await.answer(new SinkQueues(shards).leads(queueId))) {
-            return found.build();
+        String name = step.getName();
+        PartitionLayout layout =
+                shards.features().layouts().of(QueueKind.WORK_QUEUE.clientId(name), 1);
+        int declared = Math.max(layout.target(), step.getPartitions());
+        found.setGrowing(defined != null && layout.count() < defined.config().partitions())
+                .setParallel(declared > 1 ? declared : 0);
+        // An incomplete deletion may have left any partition behind.
+        int candidates =
+                defined == null && shards.features().allows(Capability.SPREAD_PARTITIONS)
+                        ? Partitions.COUNT_MAX
+                        : declared;
+        for (int index = 0; index < candidates; index++) {
+            Partition partition = Partition.of(name, index, shards::number);
+            if (!Await.answer(new SinkQueues(shards).leads(partition.queueId()))) {
+                continue;
+            }
+            if (step.getAction() == ConnectorStep.Action.AWAIT && defined != null) {
+                WorkQueueSpec spec = WorkQueueSpec.of(defined.config(), declared, shards::number);
+                ConnectorSteps.requireApplied(
+                        shards.admin(
+                                        partition.queueId(),
+                                        leader -> leader.workQueues().apply(spec, partition))
+                                .thenCompose(applied -> applied));
+            }
+            OptionalLong backlog =
+                    Await.answer(
+                            shards.admin(
+                                    partition.queueId(),
+                                    leader -> leader.workQueues().backlog(partition.clientIds())));
+            if (backlog.isPresent()) {
+                found.setParallel(Math.max(found.getParallel(), index + 1))
+                        .setMessages(found.getMessages() + backlog.getAsLong());
+            }
+            if (index < declared || backlog.isPresent()) {
+                found.setQueues(found.getQueues() + 1);
+                if (step.getAction() == ConnectorStep.Action.DELETE_QUEUES) {
+                    ConnectorSteps.requireApplied(
+                            shards.adminCommit(
+                                    partition.queueId(),
+                                    leader -> leader.workQueues().delete(partition.clientIds())));
+                }
+            }
         }
-        if (step.getAction() == ConnectorStep.Action.DELETE_QUEUES) {
-            ConnectorSteps.requireApplied(
-                    shards.adminCommit(queueId, leader -> leader.workQueues().delete(ids)));
-        } else if (step.getAction() == ConnectorStep.Action.AWAIT && defined != null) {
-            WorkQueueSpec spec = WorkQueueSpec.of(defined.config(), shards::number);
-            ConnectorSteps.requireApplied(
-                    shards.admin(queueId, leader -> leader.workQueues().apply(spec))
-                            .thenCompose(applied -> applied));
-        }
-        Await.answer(shards.admin(queueId, leader -> leader.workQueues().backlog(ids)))
-                .ifPresent(messages -> found.setParallel(1).setMessages(messages));
-        return found.setQueues(1).build();
+        return found.build();
     }
 }

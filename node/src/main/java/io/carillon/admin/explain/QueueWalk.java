@@ -55,9 +55,9 @@ final class QueueWalk {
 
     private void walk(SinkSession sink) {
         String show = "carillonctl sink show " + sink.sink();
-        int index = sink.indexOf(asked.topic());
+        int index = sink.indexOf(asked.topic(), session.sinkQueues());
         if (index != sink.index()) {
-            String other = SinkSession.clientId(sink.sink(), index);
+            String other = SinkSession.clientId(sink.sink(), index, sink.parallel());
             steps.stops(
                     QUEUE, "the sink queues this topic in " + other, "Run explain for " + other);
         } else if (session.full()) {

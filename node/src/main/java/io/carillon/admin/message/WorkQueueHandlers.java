@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.server.WorkQueueTotals;
 import io.carillon.api.v1.ListWorkQueuesRequest;
 import io.carillon.api.v1.ListWorkQueuesResponse;
 import io.carillon.api.v1.ReplayWorkQueueRequest;
@@ -16,6 +17,7 @@ import io.carillon.shard.DeadLetterQueues.Progress;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,7 +36,7 @@ record WorkQueueHandlers(String node, Shards shards) {
                                                 .map(this::describe)
                                                 .toList())
                                 .build());
-        handlers.on(ReplayWorkQueueRequest.class, request -> replay(find(request.getName())));
+        handlers.on(ReplayWorkQueueRequest.class, request -> replay(find(request)));
     }
 
     private WorkQueue describe(WorkQueueSpec spec) {
@@ -45,19 +47,40 @@ record WorkQueueHandlers(String node, Shards shards) {
                         .setStrategy(
                                 Types.choice(WorkQueueConfig.Strategy.class)
                                         .format(spec.config().strategy()))
-                        .setClientId(spec.queueId())
-                        .setDeadLetterClientId(spec.deadLetterId());
-        WorkQueueStatus status = shards.metrics().workQueues.get(spec.name());
-        if (status != null) {
-            queue.setNode(node)
-                    .setWorkers(status.workers())
-                    .setMessages(status.messages())
-                    .setBytes(status.bytes())
-                    .setInFlight(status.inFlight())
-                    .setOldestAgeSeconds(status.oldestAgeSeconds())
-                    .setDeadLetters(status.deadLetters());
+                        .setClientId(spec.partitions().getFirst().queueId())
+                        .setDeadLetterClientId(spec.partitions().getFirst().deadLetterId());
+        int settled = shards.features().layouts().of(queue.getClientId(), 1).settled();
+        for (WorkQueueSpec.Partition each : spec.partitions()) {
+            WorkQueue.Partition.Builder partition =
+                    queue.addPartitionsBuilder()
+                            .setClientId(each.queueId())
+                            .setDeadLetterClientId(each.deadLetterId())
+                            .setWaiting(
+                                    spec.config().strategy().isSticky() && each.index() >= settled);
+            WorkQueueStatus status = shards.metrics().workQueuePartitions.get(each.queueId());
+            if (status != null) {
+                queue.setWorkers(Math.max(queue.getWorkers(), status.workers()));
+                partition
+                        .setNode(node)
+                        .setMessages(status.messages())
+                        .setBytes(status.bytes())
+                        .setInFlight(status.inFlight())
+                        .setOldestAgeSeconds(status.oldestAgeSeconds())
+                        .setDeadLetters(status.deadLetters());
+            }
         }
-        return queue.build();
+        return WorkQueueTotals.sum(queue);
+    }
+
+    private WorkQueueSpec.Partition find(ReplayWorkQueueRequest request) throws Refused {
+        List<WorkQueueSpec.Partition> all = find(request.getName()).partitions();
+        if (request.getPartition() < 0 || request.getPartition() >= all.size()) {
+            throw new Refused(
+                    Code.NOT_FOUND,
+                    "work queue %s has the partitions 0 to %d"
+                            .formatted(request.getName(), all.size() - 1));
+        }
+        return all.get(request.getPartition());
     }
 
     private WorkQueueSpec find(String name) throws Refused {
@@ -74,14 +97,14 @@ record WorkQueueHandlers(String node, Shards shards) {
     }
 
     /** Stops at the present end, since a replayed message may fail again at once. */
-    private ReplayWorkQueueResponse replay(WorkQueueSpec spec) throws Refused {
+    private ReplayWorkQueueResponse replay(WorkQueueSpec.Partition partition) throws Refused {
         long start = System.nanoTime();
         DeadLetterQueues letters = new DeadLetterQueues(shards);
-        long end = Await.answer(letters.endSeq(spec.queueId()));
+        long end = Await.answer(letters.endSeq(partition.queueId()));
         long total = 0;
         Progress step = new Progress(0, 0, false);
         do {
-            step = Await.answer(letters.replay(spec.queueId(), step.nextSeq(), end, false));
+            step = Await.answer(letters.replay(partition.queueId(), step.nextSeq(), end, false));
             total += step.count();
         } while (step.nextSeq() < end
                 && !step.blocked()

@@ -34,7 +34,8 @@ public record WorkQueueConfig(
         long bytesMax,
         Retry retry,
         WhenFull whenFull,
-        @Nullable Workers workers) {
+        @Nullable Workers workers,
+        int partitions) {
     /** How a worker is chosen for a message. */
     public enum Strategy {
         ROUND_ROBIN,
@@ -78,6 +79,12 @@ public record WorkQueueConfig(
                     Types.choice(Strategy.class),
                     "round-robin",
                     "How a worker is chosen: round-robin, least-loaded, sticky-topic or sticky-publisher");
+    private static final Key<Integer> PARTITIONS =
+            KEYS.of(
+                    "workQueues.*.partitions",
+                    Types.integer(1, 32),
+                    "1",
+                    "Shards over which the queue is spread; it can be raised, but not lowered");
     private static final Key<Integer> INFLIGHT =
             KEYS.of(
                     "workQueues.*.maxInflight",
@@ -101,7 +108,7 @@ public record WorkQueueConfig(
                     "workQueues.*.maxMessages",
                     MqttKeys.QUEUE_MAX_MESSAGES.type(),
                     "1000000",
-                    "Capacity of the queue, and of its dead-letter queue");
+                    "Capacity of each partition, and of its dead-letter queue");
     private static final Key<Long> BYTES =
             KEYS.of(
                     "workQueues.*.maxBytes",
@@ -203,6 +210,7 @@ public record WorkQueueConfig(
                 values.find(WHEN_FULL, WHEN_FULL.path(name)).orElseThrow(),
                 users.isEmpty() && groups.isEmpty()
                         ? null
-                        : new Workers(users.orElse(List.of()), groups.orElse(List.of())));
+                        : new Workers(users.orElse(List.of()), groups.orElse(List.of())),
+                values.find(PARTITIONS, PARTITIONS.path(name)).orElseThrow());
     }
 }

@@ -46,7 +46,7 @@ public final class SinkKeys {
                     "sinks.*.parallel",
                     Types.integer(1, SinkConfig.PARALLEL_MAX),
                     "1",
-                    "Number of parallel queues, partitioned by topic; fixed when the sink first starts");
+                    "Number of parallel queues, partitioned by topic; it can be raised, but not lowered");
     private static final Key<WhenFull> WHEN_FULL =
             KEYS.of(
                     "sinks.*.whenFull",

@@ -6,6 +6,7 @@ import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.SpreadStreams;
 import io.carillon.record.KeyValue;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -64,16 +65,20 @@ public final class MetadataLayout {
 
     private MetadataLayout() {}
 
-    /** Whether any shard has a row other than the feature level. */
+    /** Whether any shard has a row other than those that every first start writes. */
     public static boolean hasRows(StoreView store, int shards) {
         byte[] level = stored(GLOBAL_SHARD, rowKey(CLUSTER, LEVEL));
+        byte[] spread =
+                stored(GLOBAL_SHARD, rowKey(SpreadStreams.TABLE, SpreadStreams.all().key()));
         for (int shard = 0; shard < shards; shard++) {
             for (byte[] kind : List.of(GLOBAL_ROWS, SHARDED_ROWS)) {
                 byte[] from = stored(shard, kind);
                 try (Cursor cursor = store.cursor(SPACE, from, end(from))) {
-                    if (cursor.seek(from)
-                            && (!Arrays.equals(cursor.key(), level) || cursor.next())) {
-                        return true;
+                    for (boolean more = cursor.seek(from); more; more = cursor.next()) {
+                        if (!Arrays.equals(cursor.key(), level)
+                                && !Arrays.equals(cursor.key(), spread)) {
+                            return true;
+                        }
                     }
                 }
             }

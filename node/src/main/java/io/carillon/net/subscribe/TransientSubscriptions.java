@@ -45,10 +45,10 @@ final class TransientSubscriptions {
     private int subscribing;
 
     /** By filter; null until it subscribes to a work queue. */
-    private @Nullable Map<String, WorkerLink> workers;
+    private @Nullable Map<String, QueueWorker> workers;
 
     /** Unsubscribed workers that still had open jobs. */
-    private List<WorkerLink> draining = List.of();
+    private List<QueueWorker> draining = List.of();
 
     TransientSubscriptions(
             ClientConnection connection, Broker broker, TransientSubscriber subscriber) {
@@ -175,24 +175,21 @@ final class TransientSubscriptions {
             workers = new LinkedHashMap<>();
         }
         String filter = subscription.filter().text();
-        WorkerLink former = workers.get(filter);
-        if (former == null || !former.subscription().equals(subscription)) {
+        QueueWorker worker = workers.get(filter);
+        if (worker == null || !worker.subscription().equals(subscription)) {
             leaveWorkQueue(filter);
-            WorkerLink link = new WorkerLink(connection, broker, subscriber, subscription, queue);
-            workers.put(filter, link);
-            link.join();
-            link.checkPermission();
-        } else {
-            former.checkPermission();
+            worker = new QueueWorker(connection, broker, subscriber, subscription, queue);
+            workers.put(filter, worker);
         }
+        worker.follow(queue);
     }
 
     private void leaveWorkQueue(String filter) {
-        WorkerLink link = workers == null ? null : workers.remove(filter);
-        if (link != null) {
-            link.drain();
+        QueueWorker worker = workers == null ? null : workers.remove(filter);
+        if (worker != null) {
+            worker.drain();
             draining =
-                    Stream.concat(draining.stream(), Stream.of(link))
+                    Stream.concat(draining.stream(), Stream.of(worker))
                             .filter(each -> !each.hasLeft())
                             .toList();
         }
@@ -201,8 +198,8 @@ final class TransientSubscriptions {
     /** The connection is closed. */
     void ended(DisconnectReason reason, int keepAliveSeconds) {
         if (workers != null) {
-            workers.values().forEach(link -> link.ended(reason, keepAliveSeconds));
-            draining.forEach(link -> link.ended(reason, keepAliveSeconds));
+            workers.values().forEach(worker -> worker.ended(reason, keepAliveSeconds));
+            draining.forEach(worker -> worker.ended(reason, keepAliveSeconds));
         }
     }
 

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins a clean session to a work queue. It attaches to the queue's shard like a connection of its
- * own, and so follows that shard's leader.
+ * Joins a clean session to a partition of a work queue. It attaches to its shard like a connection
+ * of its own, and so follows that shard's leader.
  */
 @OnEventLoop
 final class WorkerLink implements ClientChannel {
@@ -49,7 +49,7 @@ final class WorkerLink implements ClientChannel {
     private final ClientConnection connection;
     private final Broker broker;
     private final TransientSubscriber subscriber;
-    private final JobFeed feed;
+    private final QueueWorker worker;
     private final Subscription subscription;
     private final String workerId;
     private final int[] identifiers;
@@ -116,8 +116,11 @@ final class WorkerLink implements ClientChannel {
             if (obstacle == null) {
                 sentMillis = broker.clock().millis();
                 open.add(this);
-                feed.opened(this);
-            } else if (obstacle == DropListener.Cause.NOT_ALLOWED && !mayStay()) {
+                worker.opened(this);
+                return;
+            }
+            worker.passed(this);
+            if (obstacle == DropListener.Cause.NOT_ALLOWED && !mayStay()) {
                 expel();
             } else {
                 report(Kind.SKIPPED, packetId);
@@ -127,7 +130,7 @@ final class WorkerLink implements ClientChannel {
 
         @Override
         public void acknowledged(Puback ack) {
-            feed.closed();
+            worker.closed(this);
             orphans.remove(this);
             if (open.remove(this)) {
                 report(outcome(ack));
@@ -161,6 +164,7 @@ final class WorkerLink implements ClientChannel {
 
         @Override
         public void send() {
+            worker.passed(this);
             report(Kind.READY, 0);
         }
     }
@@ -169,23 +173,20 @@ final class WorkerLink implements ClientChannel {
             ClientConnection connection,
             Broker broker,
             TransientSubscriber subscriber,
-            Subscription subscription,
-            WorkQueueSpec queue) {
+            QueueWorker worker,
+            WorkQueueSpec queue,
+            int partition) {
         this.connection = connection;
         this.broker = broker;
         this.subscriber = subscriber;
-        this.feed = subscriber.jobs();
-        this.subscription = subscription;
-        this.workerId = queue.workerId();
+        this.worker = worker;
+        this.subscription = worker.subscription();
+        this.workerId = queue.partitions().get(partition).workerId();
         this.config = queue.config();
         this.identifiers =
                 subscription.identifier() == 0
                         ? Publish.NO_IDENTIFIERS
                         : new int[] {subscription.identifier()};
-    }
-
-    Subscription subscription() {
-        return subscription;
     }
 
     boolean hasLeft() {
@@ -273,7 +274,11 @@ final class WorkerLink implements ClientChannel {
     }
 
     private void watchOrphans() {
-        if (!watchingOrphans && !orphans.isEmpty() && !connection.isClosed()) {
+        // With partitions, the oldest orphan may wait behind other jobs; the worker times them all.
+        if (!worker.isPartitioned()
+                && !watchingOrphans
+                && !orphans.isEmpty()
+                && !connection.isClosed()) {
             watchingOrphans = true;
             Job oldest = orphans.getFirst();
             var _ =
@@ -312,8 +317,8 @@ final class WorkerLink implements ClientChannel {
 
     private void returnUnsent() {
         unsent.forEach(job -> report(Kind.RETURNED, job.packetId));
-        feed.removeAll(unsent);
-        feed.removeAll(List.of(recallMarker));
+        worker.removeAll(unsent);
+        worker.removeAll(List.of(recallMarker));
         unsent.clear();
         post(this::sendWaiting); // they may have held up the jobs of other queues
     }
@@ -339,7 +344,10 @@ final class WorkerLink implements ClientChannel {
         }
         if (failed) {
             open.forEach(
-                    job -> report(feed.open() == 1 ? Kind.FAILED : Kind.SUSPECTED, job.packetId));
+                    job ->
+                            report(
+                                    subscriber.jobs().open() == 1 ? Kind.FAILED : Kind.SUSPECTED,
+                                    job.packetId));
         }
         open.clear();
         drain();
@@ -406,7 +414,7 @@ final class WorkerLink implements ClientChannel {
         } else if (packet instanceof Publish publish) {
             Job job = new Job(publish);
             unsent.add(job);
-            feed.add(job);
+            worker.add(job);
             sendWaiting();
             if (unsent.contains(job)) {
                 job.held = true;
@@ -414,7 +422,7 @@ final class WorkerLink implements ClientChannel {
             }
         } else if (packet.equals(JobReport.RECALL) && !draining) {
             returnUnsent();
-            feed.add(recallMarker);
+            worker.add(recallMarker);
         }
     }
 

@@ -222,7 +222,7 @@ public final class PublishDispatcher implements ShardDelivery {
             int at = each.deliveryLoop();
             rejected |=
                     isShard(at)
-                            && each.wants(topic)
+                            && each.mayWant(topic)
                             && toShard(deliveryLoops.shardOf(at)).rejects(false);
         }
         rejected |= anyRejects(shards.features().streams().matching(topic), topic, false);
@@ -310,6 +310,7 @@ public final class PublishDispatcher implements ShardDelivery {
                                 new Purpose.Member(filter),
                                 shareOf(parts));
                 case OnNode selected -> dispatchToNode(publication, selected, one.target(), parts);
+                case SelectedMember.AmongPartitions _ -> {} // the router has addressed it
             }
         }
         sender.flush();
@@ -416,7 +417,7 @@ public final class PublishDispatcher implements ShardDelivery {
     private @Nullable DeliveryStream matchStream(
             Publication publication, LoopTargets targets, LoopTargets[] match) {
         Topic topic = publication.message().topic();
-        if (!targets.wants(topic)) {
+        if (!targets.wants(topic, publication.addresses())) {
             return null;
         }
         int deliveryLoop = targets.deliveryLoop();
@@ -426,7 +427,9 @@ public final class PublishDispatcher implements ShardDelivery {
             case REMOTE_SHARD -> {
                 int shard = deliveryLoops.shardOf(deliveryLoop);
                 // During a leader change a shard is matched as both local and remote.
-                yield hasLoop(match, deliveryLoops.shardLoop(shard), topic) ? null : toShard(shard);
+                yield hasLoop(match, deliveryLoops.shardLoop(shard), publication)
+                        ? null
+                        : toShard(shard);
             }
             case PEER -> sender.streams().toNode(nodeOf(targets.targets()));
         };
@@ -475,10 +478,10 @@ public final class PublishDispatcher implements ShardDelivery {
         sender.gone(node);
     }
 
-    private static boolean hasLoop(LoopTargets[] match, int deliveryLoop, Topic topic) {
+    private static boolean hasLoop(LoopTargets[] match, int deliveryLoop, Publication publication) {
         for (LoopTargets each : match) {
             if (each.deliveryLoop() == deliveryLoop) {
-                return each.wants(topic);
+                return each.wants(publication.message().topic(), publication.addresses());
             }
         }
         return false;

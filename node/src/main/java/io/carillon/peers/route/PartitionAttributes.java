@@ -16,17 +16,23 @@ final class PartitionAttributes {
         return partitions.isAll()
                 ? Attributes.NONE
                 : Attributes.of(
-                        ByteBuffer.allocate(BYTES)
+                        ByteBuffer.allocate(BYTES + Long.BYTES)
                                 .put((byte) partitions.count())
                                 .putInt(partitions.mask())
+                                .putLong(partitions.consumer())
                                 .array());
     }
 
     /** All topics, unless the attributes are valid. */
     static Partitions decode(Attributes attributes) {
         byte[] bytes = attributes.bytes();
-        return bytes.length < BYTES || bytes[0] < 2 || bytes[0] > Integer.SIZE
+        return bytes.length < BYTES || bytes[0] < 1 || bytes[0] > Integer.SIZE
                 ? Partitions.ALL
-                : new Partitions(bytes[0], ByteBuffer.wrap(bytes).getInt(1));
+                : new Partitions(
+                        bytes[0],
+                        ByteBuffer.wrap(bytes).getInt(1),
+                        bytes.length < BYTES + Long.BYTES
+                                ? 0
+                                : ByteBuffer.wrap(bytes).getLong(BYTES));
     }
 }

@@ -59,6 +59,9 @@ public final class DeclaredQueues {
 
     public boolean usesClientId(String clientId) {
         return QueueKind.WORK_QUEUE.names(clientId)
-                && specs.stream().anyMatch(each -> each.clientIds().contains(clientId));
+                && specs.stream()
+                        .filter(each -> clientId.contains(each.name()))
+                        .flatMap(each -> each.partitions().stream())
+                        .anyMatch(each -> each.clientIds().contains(clientId));
     }
 }

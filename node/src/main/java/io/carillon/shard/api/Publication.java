@@ -6,6 +6,8 @@ import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.PublishAttempt;
+import io.carillon.topic.PartitionAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     ShardSettings#needsPrincipal}
  * @param source decides what a full receiver does with it
  * @param attempt null unless its publisher resends rejected messages in order
+ * @param addresses set by the router for each work queue or sink that has gained partitions
  */
 public record Publication(
         Message message,
@@ -30,7 +33,8 @@ public record Publication(
         @Nullable PublishSequence sequence,
         @Nullable Principal principal,
         Source source,
-        @Nullable PublishAttempt attempt) {
+        @Nullable PublishAttempt attempt,
+        List<PartitionAddress> addresses) {
     /** Who keeps the message if a receiver has no room. */
     public enum Source {
         /** Its publisher, which gets the rejection. */
@@ -66,6 +70,29 @@ public record Publication(
         this(message, qos, retain, publisherId, attachment, sequence, principal, source, null);
     }
 
+    public Publication(
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable String publisherId,
+            long attachment,
+            @Nullable PublishSequence sequence,
+            @Nullable Principal principal,
+            Source source,
+            @Nullable PublishAttempt attempt) {
+        this(
+                message,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                sequence,
+                principal,
+                source,
+                attempt,
+                List.of());
+    }
+
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
         this(message, qos, retain, publisherId, 0, null, null);
     }
@@ -89,12 +116,44 @@ public record Publication(
     /** The same under another number. */
     public Publication with(@Nullable PublishSequence other) {
         return new Publication(
-                message, qos, retain, publisherId, attachment, other, principal, source, attempt);
+                message,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                other,
+                principal,
+                source,
+                attempt,
+                addresses);
     }
 
     public Publication withMessage(Message other) {
         return new Publication(
-                other, qos, retain, publisherId, attachment, sequence, principal, source, attempt);
+                other,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                sequence,
+                principal,
+                source,
+                attempt,
+                addresses);
+    }
+
+    public Publication addressedTo(List<PartitionAddress> partitions) {
+        return new Publication(
+                message,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                sequence,
+                principal,
+                source,
+                attempt,
+                partitions);
     }
 
     /** As it goes back to its shared group. */

@@ -20,6 +20,7 @@ public enum QueueKind {
 
     public static final String HANDOVER_ID = "\0\0handover";
 
+    private static final String ADDED_INFIX = "/+";
     private static final String DEAD_LETTERS_INFIX = "/dead-letters-";
 
     private final String prefix;
@@ -58,6 +59,17 @@ public enum QueueKind {
     /** The client ID of the bridge, sink or work queue with that name. */
     public String clientId(String name) {
         return prefix + name;
+    }
+
+    /** The client ID of a partition that a sink or work queue has gained. */
+    public String addedPartitionId(String name, int index) {
+        return prefix + name + ADDED_INFIX + index;
+    }
+
+    /** The index in an {@link #addedPartitionId}; 0 for the ID of any other queue. */
+    public static int addedIndexOf(String queueId) {
+        int at = queueId.lastIndexOf(ADDED_INFIX);
+        return at < 0 ? 0 : Integer.parseInt(queueId.substring(at + ADDED_INFIX.length()));
     }
 
     /** The name of the bridge, sink or work queue that has this client ID. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param qos0Waits whether QoS 0 messages wait for a client that is away
  * @param decisions the last ones against it, newest first
  * @param sink null unless the session is a sink's queue
+ * @param sinkQueues how many queues of that sink get messages
  * @param borrows whether the queue may exceed its limits, on the disk budget
  */
 public record SessionState(
@@ -35,6 +36,7 @@ public record SessionState(
         boolean qos0Waits,
         List<DropRecord> decisions,
         @Nullable SinkSession sink,
+        int sinkQueues,
         boolean borrows,
         QueueGap gap) {
     /** For a queue in memory. */
@@ -63,6 +65,7 @@ public record SessionState(
                 qos0Waits,
                 decisions,
                 sink,
+                0,
                 false,
                 QueueGap.NONE);
     }

@@ -23,7 +23,8 @@ public record ShardFeatures(
         Predicate<Capability> capabilities,
         long reserveBytes,
         StreamCatalog streams,
-        Provenance provenance) {
+        Provenance provenance,
+        PartitionLayouts layouts) {
     public static final ShardFeatures NONE =
             new ShardFeatures(
                     DelaySettings.OFF, () -> false, false, SharedSettings.OFF, DeclaredQueues.of());
@@ -67,7 +68,8 @@ public record ShardFeatures(
                 capabilities,
                 reserveBytes,
                 StreamCatalog.of(),
-                Provenance.OFF);
+                Provenance.OFF,
+                PartitionLayouts.NONE);
     }
 
     public ShardFeatures withStreams(StreamCatalog catalog) {
@@ -80,7 +82,8 @@ public record ShardFeatures(
                 capabilities,
                 reserveBytes,
                 catalog,
-                provenance);
+                provenance,
+                layouts);
     }
 
     public ShardFeatures withProvenance(Provenance stamps) {
@@ -93,7 +96,22 @@ public record ShardFeatures(
                 capabilities,
                 reserveBytes,
                 streams,
-                stamps);
+                stamps,
+                layouts);
+    }
+
+    public ShardFeatures withLayouts(PartitionLayouts partitions) {
+        return new ShardFeatures(
+                delayed,
+                presence,
+                sparkplug,
+                shared,
+                workQueues,
+                capabilities,
+                reserveBytes,
+                streams,
+                provenance,
+                partitions);
     }
 
     public boolean allows(Capability capability) {

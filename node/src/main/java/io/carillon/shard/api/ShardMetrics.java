@@ -2,6 +2,7 @@ package io.carillon.shard.api;
 
 import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.timing.Durations;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,10 +88,19 @@ public final class ShardMetrics {
     public final AtomicLong retainedMessages = new AtomicLong();
     public final AtomicLong retainedBytes = new AtomicLong();
 
-    /** The work queues that this node leads, by name. */
-    public final Map<String, WorkQueueStatus> workQueues = new ConcurrentHashMap<>();
+    /** The partitions of work queues that this node leads, by client ID. */
+    public final Map<String, WorkQueueStatus> workQueuePartitions = new ConcurrentHashMap<>();
 
     private final Map<Integer, Long> longestWaits = new ConcurrentHashMap<>();
+
+    /** The sum of {@link #workQueuePartitions} for each queue, by name. */
+    public Map<String, WorkQueueStatus> workQueues() {
+        Map<String, WorkQueueStatus> sums = new HashMap<>();
+        workQueuePartitions.forEach(
+                (id, status) ->
+                        sums.merge(QueueKind.WORK_QUEUE.nameOf(id), status, WorkQueueStatus::plus));
+        return sums;
+    }
 
     /** How long the oldest message of a shard's queues has waited, in milliseconds. */
     public void longestWait(int shard, long millis) {

@@ -17,4 +17,5 @@ public record SinkQueueInfo(
         long oldestMillis,
         long dropped,
         long refused,
-        DeadLetterCount deadLetters) {}
+        DeadLetterCount deadLetters,
+        PartitionLayout layout) {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * with it, so that every leader treats it alike, whatever its configuration.
  *
  * @param index among the sink's queues, from 0 on
- * @param parallel how many of these there are
+ * @param parallel how many queues the sink was created with
  * @param queueId like no other queue's anywhere: targets keep their positions under it
  * @param holdsBack true if publishers are refused at a full queue, false if the sink misses
  *     messages
@@ -44,22 +44,26 @@ public record SinkSession(
         return QueueKind.SINK.clientId(sink + "/" + index);
     }
 
+    public static String clientId(String sink, int index, int parallel) {
+        return index < parallel
+                ? clientId(sink, index)
+                : QueueKind.SINK.addedPartitionId(sink, index);
+    }
+
     public String clientId() {
-        return clientId(sink, index);
+        return clientId(sink, index, parallel);
     }
 
-    /** The queue that has a topic's messages. Fixed for ever, since their order rests on it. */
-    public int indexOf(Topic topic) {
-        return Partitions.indexOf(topic, parallel);
+    /** The queue that gets a topic's messages while the sink has so many. */
+    public int indexOf(Topic topic, int count) {
+        return Partitions.indexOf(topic.name().hashCode(), parallel, count);
     }
 
-    /** False for the topics of other queues, and for the sink's own dead letters. */
-    public boolean takes(Topic topic, @Nullable String publisherId) {
-        boolean isOwn =
-                publisherId != null
-                        && QueueKind.SINK.names(publisherId)
-                        && publisherId.equals(QueueKind.SINK.clientId(sink));
-        return !isOwn && (parallel == 1 || indexOf(topic) == index);
+    /** True for the sink's own dead letters. */
+    public boolean isOwn(@Nullable String publisherId) {
+        return publisherId != null
+                && QueueKind.SINK.names(publisherId)
+                && publisherId.equals(QueueKind.SINK.clientId(sink));
     }
 
     public SinkSession with(boolean nowHoldsBack, boolean nowPaused) {

@@ -1,7 +1,7 @@
 package io.carillon.shard.api;
 
 /**
- * A work queue as its leader last sampled it.
+ * A work queue's partition as its leader last sampled it.
  *
  * @param messages including those in flight
  * @param acknowledged under this leader, like {@code redelivered}
@@ -14,4 +14,17 @@ public record WorkQueueStatus(
         int inFlight,
         long deadLetters,
         long acknowledged,
-        long redelivered) {}
+        long redelivered) {
+    /** Two partitions together. They have the same workers. */
+    public WorkQueueStatus plus(WorkQueueStatus other) {
+        return new WorkQueueStatus(
+                messages + other.messages,
+                bytes + other.bytes,
+                Math.max(oldestAgeSeconds, other.oldestAgeSeconds),
+                Math.max(workers, other.workers),
+                inFlight + other.inFlight,
+                deadLetters + other.deadLetters,
+                acknowledged + other.acknowledged,
+                redelivered + other.redelivered);
+    }
+}

@@ -261,11 +261,13 @@ final class Placement {
         }
 
         private void addToInternal(DurableSubscriber queue) {
+            if (!queue.partition().accept(publication)) {
+                return;
+            }
             SinkQueue sink = queue.sink();
             if (sink == null) {
                 addJob(queue);
-            } else if (sink.session.takes(
-                    publication.message().topic(), publication.publisherId())) {
+            } else if (!sink.session.isOwn(publication.publisherId())) {
                 addToSink(sink, queue);
             }
         }

@@ -48,7 +48,9 @@ record RetainedWriter(
         if (sink == null) {
             return client.requireSubscriber().access().verdict(topic) != ReadAccess.Verdict.DENIED;
         }
-        return sink.session.takes(topic, author == null ? null : author.clientId())
+        return sink.session.indexOf(topic, client.requireSubscriber().partition().layout().count())
+                        == sink.session.index()
+                && !sink.session.isOwn(author == null ? null : author.clientId())
                 && session.subscriptions().keySet().stream()
                         .noneMatch(filter -> hasDelivered(filter, topic));
     }

@@ -15,6 +15,7 @@ import io.carillon.topic.Partitions;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicScope;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A durable session, as the topic trie and the delivery loops see it. */
@@ -24,7 +25,7 @@ public final class DurableSubscriber implements Subscriber {
     private final DurableSession session;
     private final QueueKind kind;
     private final @Nullable SinkQueue sink;
-    private final Partitions partitions;
+    private final @Nullable QueuePartition partition;
     private final ReadAccess access;
     private volatile boolean online;
     private volatile boolean stalled;
@@ -47,15 +48,35 @@ public final class DurableSubscriber implements Subscriber {
         this.kind = QueueKind.of(session.row());
         SinkSession stored = SinkStates.read(shard, client.id, session.row().principal());
         this.sink = stored == null ? null : new SinkQueue(stored);
-        this.partitions =
-                sink == null
-                        ? Partitions.ALL
-                        : Partitions.one(sink.session.index(), sink.session.parallel());
+        if (stored != null) {
+            this.partition =
+                    new QueuePartition(
+                            shard,
+                            session,
+                            kind.clientId(stored.sink()),
+                            stored.index(),
+                            stored.parallel());
+        } else if (kind == QueueKind.WORK_QUEUE) {
+            this.partition =
+                    new QueuePartition(
+                            shard,
+                            session,
+                            kind.clientId(kind.nameOf(client.id)),
+                            QueueKind.addedIndexOf(client.id),
+                            1);
+        } else {
+            this.partition = null;
+        }
         this.access = new ReadAccess(shard, this);
     }
 
     public ReadAccess access() {
         return access;
+    }
+
+    /** Only for a sink or work queue. */
+    public QueuePartition partition() {
+        return Objects.requireNonNull(partition);
     }
 
     public QueueKind kind() {
@@ -151,7 +172,7 @@ public final class DurableSubscriber implements Subscriber {
 
     @Override
     public Partitions partitions() {
-        return partitions;
+        return partition == null ? Partitions.ALL : partition.wanted();
     }
 
     @Override

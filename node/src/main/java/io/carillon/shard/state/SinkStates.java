@@ -24,7 +24,7 @@ public final class SinkStates {
     private static final int ROW_BYTES = 27;
 
     private static final Pattern CLIENT_ID =
-            Pattern.compile(Pattern.quote(QueueKind.SINK.clientId("")) + "([^/]+)/(\\d{1,3})");
+            Pattern.compile(Pattern.quote(QueueKind.SINK.clientId("")) + "([^/]+)/(\\+?\\d{1,3})");
     private static final Pattern PACKED_USER =
             Pattern.compile(
                     Pattern.quote(QueueKind.SINK.clientId(""))
@@ -49,7 +49,8 @@ public final class SinkStates {
             return unpack(id.group(1), index, owner);
         }
         byte[] row = ROWS.get(shard.store(), shard.number(), clientId);
-        return row == null ? null : decode(id.group(1), index, row);
+        SinkSession stored = row == null ? null : decode(id.group(1), index, row);
+        return stored != null && stored.clientId().equals(clientId) ? stored : null;
     }
 
     /** True for a migrated queue whose row is corrupt or of an unknown format. */
@@ -91,7 +92,7 @@ public final class SinkStates {
             return null;
         }
         int parallel = row.getInt();
-        if (parallel <= index) {
+        if (parallel < 1) {
             return null;
         }
         return new SinkSession(

@@ -31,6 +31,10 @@ sealed interface Backlog permits SharedBacklog, StickyBacklog {
     /** Whether no available worker will take this waiting job. */
     boolean isStuck(Job job);
 
-    /** The available workers, or their permissions, have changed. */
-    void rebalance(List<Worker> available);
+    /**
+     * The available workers, or their permissions, have changed.
+     *
+     * @param reassign whether all keys are assigned again, in the order of the workers
+     */
+    void rebalance(List<Worker> available, boolean reassign);
 }

@@ -61,6 +61,11 @@ final class JobStore {
         return closed || queue.session().ended() || letters.session().ended();
     }
 
+    /** Whether another partition may still have earlier jobs of its keys. */
+    boolean isWaiting() {
+        return queue.partition().isWaiting();
+    }
+
     QueueSize size() {
         return outbox().size();
     }

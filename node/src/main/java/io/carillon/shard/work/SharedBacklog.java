@@ -83,7 +83,7 @@ final class SharedBacklog implements Backlog {
     }
 
     @Override
-    public void rebalance(List<Worker> available) {
+    public void rebalance(List<Worker> available, boolean reassign) {
         workers = available;
         reserved.clear();
         ordinary.cursors.clear();

@@ -231,7 +231,7 @@ final class StickyBacklog implements Backlog {
 
     /** Levels the keys that have jobs first, and then all keys. */
     @Override
-    public void rebalance(List<Worker> available) {
+    public void rebalance(List<Worker> available, boolean reassign) {
         stuck.values().forEach(line -> line.forEach(job -> laneOf(job).waiting.put(job.seq, job)));
         stuck.clear();
         shares.clear();
@@ -242,14 +242,14 @@ final class StickyBacklog implements Backlog {
             lanes.values().forEach(this::remember);
         }
         List<Lane> idle = lanes.values().stream().filter(Lane::isIdle).toList();
-        level(lanes.values().stream().filter(lane -> !lane.isIdle()).toList());
-        level(idle);
+        level(lanes.values().stream().filter(lane -> !lane.isIdle()).toList(), reassign);
+        level(idle, reassign);
     }
 
-    private void level(List<Lane> group) {
+    private void level(List<Lane> group, boolean reassign) {
         for (Lane lane : group) {
             Worker former = lane.owner == null ? lane.holder : lane.owner.worker;
-            lane.owner = former != null && lane.remembered ? shares.get(former) : null;
+            lane.owner = former != null && lane.remembered && !reassign ? shares.get(former) : null;
             count(lane, 1);
         }
         for (Lane lane : group) {

@@ -15,6 +15,8 @@ import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
 import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ShardContext;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches one queue to its workers. A job stays stored until a worker acknowledges it. */
+/**
+ * Dispatches one partition of a queue to its workers. A job stays stored until a worker
+ * acknowledges it.
+ */
 final class WorkQueue implements JobDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
     private static final String DELIVERY_COUNT = "delivery-count";
@@ -34,6 +39,7 @@ final class WorkQueue implements JobDispatcher {
     private static final long BURST_PAUSE_MILLIS = 5;
 
     private final ShardContext shard;
+    private final WorkQueueSpec.Partition partition;
     private final JobStore store;
     private final JobTable jobs;
     private final WorkerPool workers;
@@ -47,7 +53,12 @@ final class WorkQueue implements JobDispatcher {
     private long redelivered;
     private boolean scheduled;
 
-    WorkQueue(ShardContext shard, WorkQueueSpec spec, JobStore store) {
+    WorkQueue(
+            ShardContext shard,
+            WorkQueueSpec spec,
+            WorkQueueSpec.Partition partition,
+            JobStore store) {
+        this.partition = partition;
         this.shard = shard;
         this.spec = spec;
         this.store = store;
@@ -70,6 +81,10 @@ final class WorkQueue implements JobDispatcher {
             workers.configure(next.config());
             wake();
         }
+    }
+
+    WorkQueueSpec.Partition partition() {
+        return partition;
     }
 
     JobStore store() {
@@ -149,7 +164,11 @@ final class WorkQueue implements JobDispatcher {
                 job.skip(worker);
                 requeue(job);
             }
-            default -> requeue(job);
+            default -> {
+                // Partitions offer more than a worker's window, so unsent jobs return routinely.
+                redelivered += spec.isPartitioned() ? 0 : 1;
+                jobs.requeue(job);
+            }
         }
     }
 
@@ -226,10 +245,13 @@ final class WorkQueue implements JobDispatcher {
         }
         moveDeadLetters();
         store.releasePublishers();
+        if (spec.config().strategy().isSticky() && store.isWaiting()) {
+            return;
+        }
         jobs.endBackoffs();
         if (balanced == null) {
             balanced = workers.available();
-            jobs.backlog().rebalance(balanced);
+            jobs.backlog().rebalance(inPreferredOrder(balanced), spec.isPartitioned());
         }
         workers.setQueueLength(store.size().messages());
         try {
@@ -241,10 +263,20 @@ final class WorkQueue implements JobDispatcher {
                 wake();
             } else {
                 burstBytes = 0;
+                if (spec.isPartitioned() && !spec.config().strategy().isSticky()) {
+                    workers.recallForIdleWorkers();
+                }
             }
         } finally {
             workers.flush();
         }
+    }
+
+    /** Each partition starts at another worker, or the first ones would get the keys of all. */
+    private List<Worker> inPreferredOrder(List<Worker> available) {
+        List<Worker> order = new ArrayList<>(available);
+        Collections.rotate(order, -partition.index() * order.size() / spec.partitions().size());
+        return order;
     }
 
     private void assignWaiting() {
@@ -302,7 +334,8 @@ final class WorkQueue implements JobDispatcher {
     void tick() {
         for (Worker worker : workers.all()) {
             worker.tick();
-            if (worker.isBusyFor(spec.config().ackTimeoutMillis())) {
+            // Only a worker's node knows its jobs from all partitions.
+            if (!spec.isPartitioned() && worker.isBusyFor(spec.config().ackTimeoutMillis())) {
                 leave(worker, "its worker exceeded ackTimeout");
                 worker.channel.close(
                         ReasonCode.QUOTA_EXCEEDED,

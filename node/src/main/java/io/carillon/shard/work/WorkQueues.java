@@ -14,6 +14,7 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.api.WorkQueueSpec.Partition;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -64,15 +65,23 @@ public final class WorkQueues {
     public void tick() {
         closeUndeclared();
         for (WorkQueueSpec spec : declared.all()) {
-            try {
-                WorkQueue queue = spec.shard() == shard.number() ? reconcile(spec) : null;
-                if (queue != null) {
-                    queue.tick();
-                    shard.metrics().workQueues.put(spec.name(), queue.status());
+            for (Partition partition : spec.partitions()) {
+                if (partition.shard() == shard.number()) {
+                    tick(spec, partition);
                 }
-            } catch (ShardStopped | StorageException e) {
-                LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
             }
+        }
+    }
+
+    private void tick(WorkQueueSpec spec, Partition partition) {
+        try {
+            WorkQueue queue = reconcile(spec, partition);
+            if (queue != null) {
+                queue.tick();
+                shard.metrics().workQueuePartitions.put(partition.queueId(), queue.status());
+            }
+        } catch (ShardStopped | StorageException e) {
+            LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
         }
     }
 
@@ -80,13 +89,13 @@ public final class WorkQueues {
      * Puts a declaration into effect now. Completes once that is durable and all nodes route to the
      * queue; with false if the queue cannot open.
      */
-    public CompletableFuture<Boolean> apply(WorkQueueSpec spec) {
+    public CompletableFuture<Boolean> apply(WorkQueueSpec spec, Partition partition) {
         shard.journal().requireRoom();
-        WorkQueue queue = declared.isCurrent(spec) ? reconcile(spec) : null;
+        WorkQueue queue = declared.isCurrent(spec) ? reconcile(spec, partition) : null;
         if (queue == null) {
             return CompletableFuture.completedFuture(false);
         }
-        shard.metrics().workQueues.put(spec.name(), queue.status());
+        shard.metrics().workQueuePartitions.put(partition.queueId(), queue.status());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Runnable routed =
                 () ->
@@ -123,15 +132,15 @@ public final class WorkQueues {
 
     private void closeUndeclared() {
         for (WorkQueue queue : List.copyOf(queues.values())) {
-            if (!declared.usesClientId(queue.spec().queueId())) {
+            if (!declared.usesClientId(queue.partition().queueId())) {
                 close(queue, "the work queue was deleted");
             }
         }
     }
 
     /** The queue as it is declared; null if it cannot open. */
-    private @Nullable WorkQueue reconcile(WorkQueueSpec spec) {
-        WorkQueue queue = queues.get(spec.workerId());
+    private @Nullable WorkQueue reconcile(WorkQueueSpec spec, Partition partition) {
+        WorkQueue queue = queues.get(partition.workerId());
         if (queue != null && queue.store().isGone()) {
             close(queue, "an operator deleted the work queue's session");
         } else if (queue != null
@@ -140,18 +149,24 @@ public final class WorkQueues {
         }
         // An outdated declaration could bring back a deleted queue or a former filter.
         boolean mayWrite = declared.isCurrent(spec);
-        DurableSubscriber stored = session(spec, spec.queueId(), mayWrite);
-        DurableSubscriber letters = session(spec, spec.deadLetterId(), mayWrite);
+        DurableSubscriber stored = session(spec, partition.queueId(), mayWrite);
+        DurableSubscriber letters = session(spec, partition.deadLetterId(), mayWrite);
         if (stored == null || letters == null) {
             return null;
         }
         if (mayWrite) {
             subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
+            stored.partition().advanceGrowth(spec.config().strategy().isSticky());
         }
         queue =
                 queues.computeIfAbsent(
-                        spec.workerId(),
-                        _ -> new WorkQueue(shard, spec, new JobStore(shard, stored, letters)));
+                        partition.workerId(),
+                        _ ->
+                                new WorkQueue(
+                                        shard,
+                                        spec,
+                                        partition,
+                                        new JobStore(shard, stored, letters)));
         queue.configure(spec);
         stored.dispatcher = queue;
         return queue;
@@ -160,8 +175,8 @@ public final class WorkQueues {
     private void close(WorkQueue queue, String cause) {
         queue.dismiss(channel -> channel.close(ReasonCode.ADMINISTRATIVE_ACTION, cause));
         queue.store().close();
-        queues.remove(queue.spec().workerId());
-        shard.metrics().workQueues.remove(queue.spec().name());
+        queues.remove(queue.partition().workerId());
+        shard.metrics().workQueuePartitions.remove(queue.partition().queueId());
     }
 
     /** Null if it is absent, or a client had the ID first; that client's session is kept. */
@@ -242,6 +257,11 @@ public final class WorkQueues {
                         ? channel -> channel.refused(reason, cause)
                         : channel -> channel.close(reason, cause);
         queues.values().forEach(queue -> queue.dismiss(farewell));
-        queues.values().forEach(queue -> shard.metrics().workQueues.remove(queue.spec().name()));
+        queues.values()
+                .forEach(
+                        queue ->
+                                shard.metrics()
+                                        .workQueuePartitions
+                                        .remove(queue.partition().queueId()));
     }
 }

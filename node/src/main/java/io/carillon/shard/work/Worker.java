@@ -80,6 +80,10 @@ final class Worker {
                 || (assignedBytes - sentBytes < WINDOW_BYTES && ageTicks > 1 && load() < fairShare);
     }
 
+    boolean isRecalled() {
+        return recalled;
+    }
+
     private boolean isBlocked() {
         return recalled || !held.isEmpty();
     }

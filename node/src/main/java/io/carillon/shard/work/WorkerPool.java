@@ -90,12 +90,31 @@ final class WorkerPool {
         return false;
     }
 
+    private List<Worker> idle() {
+        return workers.stream()
+                .filter(each -> each.load() == 0 && each.hasRoom(fairShare))
+                .toList();
+    }
+
+    /** Other partitions have filled a worker's window. Its held jobs need not wait for that. */
+    void recallForIdleWorkers() {
+        List<Worker> holders = workers.stream().filter(each -> !each.heldJobs().isEmpty()).toList();
+        List<Worker> idle = holders.isEmpty() ? List.of() : idle();
+        long needed = idle.size() - holders.stream().filter(Worker::isRecalled).count();
+        for (Worker worker : holders) {
+            if (needed > 0
+                    && !worker.isRecalled()
+                    && worker.heldJobs().stream()
+                            .anyMatch(job -> idle.stream().anyMatch(job::mayGoTo))) {
+                worker.recall();
+                needed--;
+            }
+        }
+    }
+
     /** Recalls held jobs that an idle worker could take, or that use too much memory. */
     void recallHeldJobs(long bytesMax) {
-        List<Worker> idle =
-                workers.stream()
-                        .filter(each -> each.load() == 0 && each.hasRoom(fairShare))
-                        .toList();
+        List<Worker> idle = idle();
         long patience = config.strategy().isSticky() ? config.ackTimeoutMillis() : RECALL_MILLIS;
         long bytes = 0;
         for (Worker worker : workers) {

@@ -178,7 +178,9 @@ final class ConnectorRoutesTest {
         send("PUT sinks/once?ifRevision=0", config).assertProblem(409, "already exists");
         ok("PATCH sinks/once?ifRevision=" + first, "{`topics`: `b`}");
         send("DELETE sinks/once?ifRevision=" + first, "").assertProblem(409, "has changed");
-        send("PATCH sinks/once", "{`parallel`: 2}").assertProblem(409, "fixed at 1");
+        ok("PATCH sinks/once", "{`parallel`: 2}");
+        send("PATCH sinks/once", "{`parallel`: 1}")
+                .assertProblem(409, "is 2 and cannot be lowered");
         send("PUT sinks/a.b", config).assertProblem(400, "not a valid name");
         send("PUT sinks/once?name=other", config).assertProblem(400, "differs from the path");
     }

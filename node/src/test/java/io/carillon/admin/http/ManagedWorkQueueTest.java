@@ -234,6 +234,40 @@ final class ManagedWorkQueueTest {
     }
 
     @Test
+    void aQueueGainsPartitionsAndIsManagedAsOne() throws Exception {
+        start("node.initialFeatureLevel=3");
+        run(0, "", CREATE);
+        run(0, "", "publish --qos=1 jobs/old 1");
+        run(1, "finalize", "work-queue update q --set partitions=3");
+        run(0, "", "cluster finalize --yes");
+        run(0, "Updated q", "work-queue update q --set partitions=3 --wait");
+        run(1, "is 3 and cannot be lowered", "work-queue update q --unset partitions");
+        for (int i = 0; i < 11; i++) {
+            run(0, "", "publish --qos=1 jobs/" + i + " 1");
+        }
+        start();
+        awaitList("(?s)# +0 +12 .*partition 1 +[1-9].*partition 2 +[1-9]");
+        run(1, "internal queue", "session delete $queue/q/+2 --yes");
+        run(1, "has 12 undelivered", "work-queue delete q");
+        try (RawClient worker = worker()) {
+            for (int i = 0; i < 12; i++) {
+                worker.connection()
+                        .send(
+                                new Puback(
+                                        worker.connection().expect(Publish.class).packetId(),
+                                        ReasonCode.UNSPECIFIED_ERROR));
+            }
+            awaitList("# +1 +0 +0s +12 ");
+        }
+        run(0, "(?s)0-0.*1-0.*2-0", "work-queue dead-letters list q");
+        run(0, "Replayed 12", "work-queue replay q");
+        run(0, "", "work-queue delete q --force");
+        run(0, "", CREATE + " --wait");
+        run(0, "", "publish --qos=1 jobs/1 1");
+        awaitList("# +0 +1 [^\n]*\nexit");
+    }
+
+    @Test
     void retriesPoliciesAndWorkersNeedLevel3() throws Exception {
         start("node.initialFeatureLevel=2");
         run(0, "", CREATE);

@@ -174,17 +174,17 @@ class RoutesTest {
                 implements Subscriber {}
         lead(shard(a), a, 1);
         Subscription all = subscription("t/#");
-        Queue first = new Queue(LOOP, "first", false, Partitions.one(0, 8));
-        Queue third = new Queue(LOOP, "third", false, Partitions.one(2, 8));
+        Queue first = new Queue(LOOP, "first", false, Partitions.one(0, 8, 7));
+        Queue third = new Queue(LOOP, "third", false, Partitions.one(2, 8, 7));
         Queue client = new Queue(LOOP, "client", false, Partitions.ALL);
         a.trie.subscribe(first, all);
         a.trie.subscribe(third, all);
-        assertEquals(new Partitions(8, 0b101), wantedAt(b));
+        assertEquals(new Partitions(8, 0b101, 7), wantedAt(b));
         a.trie.subscribe(client, all);
         assertEquals(Partitions.ALL, wantedAt(b));
         a.trie.unsubscribe(client, all.filter());
         a.trie.unsubscribe(first, all.filter());
-        assertEquals(new Partitions(8, 0b100), wantedAt(b));
+        assertEquals(new Partitions(8, 0b100, 7), wantedAt(b));
         a.trie.unsubscribe(third, all.filter());
         cluster.settle();
         assertEquals(0, b.trie.routeCount());

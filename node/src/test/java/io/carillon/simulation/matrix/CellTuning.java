@@ -50,6 +50,7 @@ record CellTuning(Cell cell, BooleanSupplier presence) implements Tuning {
                                         ? CellSettings.payloadBytes(cell)
                                         : features.reserveBytes(),
                                 features.streams(),
-                                features.provenance()));
+                                features.provenance(),
+                                features.layouts()));
     }
 }

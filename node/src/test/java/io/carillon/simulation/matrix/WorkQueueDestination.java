@@ -66,7 +66,7 @@ final class WorkQueueDestination implements Destination {
                                                 node
                                                         .shards()
                                                         .metrics()
-                                                        .workQueues
+                                                        .workQueues()
                                                         .values()
                                                         .stream())
                                 .anyMatch(expected));
@@ -98,7 +98,8 @@ final class WorkQueueDestination implements Destination {
     @Override
     public CompletableFuture<?> replayDeadLetters(Shards leader) {
         WorkQueueSpec spec = leader.features().workQueues().all().getFirst();
-        return new DeadLetterQueues(leader).replay(spec.queueId(), 0, Long.MAX_VALUE, false);
+        return new DeadLetterQueues(leader)
+                .replay(spec.partitions().getFirst().queueId(), 0, Long.MAX_VALUE, false);
     }
 
     @Override

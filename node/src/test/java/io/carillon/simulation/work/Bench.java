@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -45,6 +46,7 @@ final class Bench {
     int inflight = 64;
     long timeoutMillis = 300_000;
     int deliveries = 5;
+    int partitions = 1;
     int capacity = 100_000;
     Retry retry = new Retry(0, 300_000);
     WhenFull whenFull = WhenFull.REJECT;
@@ -73,7 +75,7 @@ final class Bench {
         nodes = new Testbed(1, clustered, settings, node -> node.heapBytes(64 << 20));
         await(nodes::isReady);
         declare();
-        run(clustered ? 3_000 : 1_100);
+        run((clustered ? 3_000 : 1_100) + (partitions > 1 ? 6_000 : 0));
     }
 
     void declare() {
@@ -98,6 +100,7 @@ final class Bench {
                                 word(whenFull)));
         finish(nodes.operator().define(ConnectorKind.WORK_QUEUE, "r", queue));
         queue.put("filter", "q/#");
+        queue.put("partitions", partitions);
         queue.put("ackTimeout", timeoutMillis + "ms");
         if (allowed != null) {
             queue.put("workers.users", String.join(",", allowed.users()));
@@ -198,7 +201,13 @@ final class Bench {
 
     WorkQueueStatus status() {
         run(1_100);
-        return nodes.node(leader()).shards().metrics().workQueues.get("q");
+        return IntStream.range(0, nodes.size())
+                .mapToObj(nodes::node)
+                .filter(Objects::nonNull)
+                .map(node -> node.shards().metrics().workQueues().get("q"))
+                .filter(Objects::nonNull)
+                .reduce(WorkQueueStatus::plus)
+                .orElseThrow();
     }
 
     List<Integer> deadLetters() {

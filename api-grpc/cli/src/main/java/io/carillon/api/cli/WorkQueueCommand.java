@@ -92,6 +92,20 @@ final class WorkQueueCommand extends DefinitionCommand {
                     each.getStrategy(),
                     each.getClientId(),
                     each.getDeadLetterClientId());
+            for (int i = 0; each.getPartitionsCount() > 1 && i < each.getPartitionsCount(); i++) {
+                WorkQueue.Partition part = each.getPartitions(i);
+                table.row(
+                        "",
+                        "partition " + i + (part.getWaiting() ? " (waiting)" : ""),
+                        "",
+                        part.getMessages(),
+                        part.getOldestAgeSeconds() + "s",
+                        part.getDeadLetters(),
+                        part.getNode().isEmpty() ? Cell.notable("unavailable") : part.getNode(),
+                        "",
+                        part.getClientId(),
+                        part.getDeadLetterClientId());
+            }
         }
         return table;
     }

@@ -11,6 +11,7 @@ import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -85,7 +86,14 @@ public final class Baseline {
                                         Feature.BRIDGE,
                                         Feature.FILTERING_ACL)
                                 .filter(run.plan::has)
-                                .count();
+                                .mapToLong(
+                                        each ->
+                                                run.plan.has(Feature.PARTITIONS)
+                                                                && (each == Feature.WORK_QUEUE
+                                                                        || each == Feature.SINK)
+                                                        ? Plan.PARTITIONS_MAX
+                                                        : 1)
+                                .sum();
         measure()
                 .forEach(
                         (what, now) -> {

@@ -17,6 +17,8 @@ public enum Feature {
     PROTECTED_QUEUES(30, 3),
     WORK_QUEUE(30, 2),
     SINK(20, 2),
+    /** The work queue and the sink have several partitions, and gain more. */
+    PARTITIONS(50, 2),
     BRIDGE(20, 1),
     STREAM(30, 3),
     DELAYED(25, 2),

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 public record Plan(
         long seed, int schedule, int seconds, List<Feature> features, List<Fault> faults) {
+    /** Of a work queue or sink. */
+    public static final int PARTITIONS_MAX = 5;
+
     public static final int SECONDS = 60;
 
     public static Plan of(long seed) {

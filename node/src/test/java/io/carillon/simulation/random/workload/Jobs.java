@@ -24,6 +24,7 @@ import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,12 @@ public final class Jobs implements Workload {
     private final Inbox finished = new Inbox();
     private final Map<Integer, Connection> finishedBy = new HashMap<>();
     private final Set<Integer> failed = new HashSet<>();
-    private int leader;
+    private final Inbox started = new Inbox();
+    private final Set<Published> deadLetters = new HashSet<>();
+    private final Growth growth;
+    private final List<String> partitions;
+    private final boolean sticky;
+    private List<Integer> leaders = List.of();
     private long ledSince;
 
     public Jobs(RunContext run, Clients clients) {
@@ -55,12 +62,22 @@ public final class Jobs implements Workload {
         Settings settings = run.settings;
         String keys = "workQueues.jobs.";
         filter = settings.set(keys + "filter", Workload.drawFilter(run.plan, "jobs"));
-        settings.draw(
-                keys + "strategy",
-                "round-robin",
-                "least-loaded",
-                "sticky-topic",
-                "sticky-publisher");
+        sticky =
+                settings.draw(
+                                keys + "strategy",
+                                "round-robin",
+                                "least-loaded",
+                                "sticky-topic",
+                                "sticky-publisher")
+                        .startsWith("sticky");
+        if (run.plan.has(Feature.PARTITIONS)) {
+            settings.draw(keys + "partitions", 1, 2, 3);
+        }
+        growth = new Growth(run, QUEUE, 1);
+        partitions =
+                IntStream.range(0, growth.partitionsMax())
+                        .mapToObj(index -> index == 0 ? QUEUE : QUEUE + "/+" + index)
+                        .toList();
         settings.draw(keys + "maxInflight", 1, 4, 64);
         settings.set(keys + "ackTimeout", "5s");
         settings.sometimes(keys + "retryDelay", "200ms");
@@ -85,6 +102,9 @@ public final class Jobs implements Workload {
 
     private @Nullable Puback work(Client worker, Publish packet) {
         Published job = run.identify(packet.message());
+        if (job != null) {
+            started.add(new Delivery(job, job.qos, false, 0, run.now()));
+        }
         if (job != null && run.active && job.number % 60 == 0) {
             failed.add(job.number);
             run.trace.add(worker, "fails at", job);
@@ -114,9 +134,12 @@ public final class Jobs implements Workload {
 
     /** Any change of the leader, also for balance, redelivers the jobs in flight. */
     private long ledSince() {
-        int current = run.cluster.leaderOf(Shards.number(QUEUE, run.plan.shards()));
-        if (current != leader) {
-            leader = current;
+        List<Integer> current =
+                partitions.stream()
+                        .map(id -> run.cluster.leaderOf(Shards.number(id, run.plan.shards())))
+                        .toList();
+        if (!current.equals(leaders)) {
+            leaders = current;
             ledSince = run.now();
         }
         return ledSince;
@@ -151,7 +174,8 @@ public final class Jobs implements Workload {
     @Override
     public void start() {
         run.every(Timeline.SLOT_MILLIS, this::ledSince);
-        run.every(7_000, this::replayDeadLetters);
+        run.every(7_000, () -> partitions.forEach(this::replayDeadLetters));
+        growth.start();
         for (Client worker : workers) {
             run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
             run.every(
@@ -166,8 +190,8 @@ public final class Jobs implements Workload {
         }
     }
 
-    private void replayDeadLetters() {
-        run.onLeader(QUEUE, shards -> new DeadLetterQueues(shards).read(QUEUE, 0, 100))
+    private void replayDeadLetters(String id) {
+        run.onLeader(id, shards -> new DeadLetterQueues(shards).read(id, 0, 100))
                 .thenAccept(
                         letters -> {
                             letters.forEach(
@@ -176,11 +200,11 @@ public final class Jobs implements Workload {
                             if (!letters.isEmpty()) {
                                 run.findings.reach(RareState.DEAD_LETTER);
                                 run.onLeader(
-                                                QUEUE,
+                                                id,
                                                 shards ->
                                                         new DeadLetterQueues(shards)
                                                                 .replay(
-                                                                        QUEUE,
+                                                                        id,
                                                                         0,
                                                                         Long.MAX_VALUE,
                                                                         false))
@@ -193,6 +217,7 @@ public final class Jobs implements Workload {
     }
 
     private void checkCause(@Nullable Published job) {
+        deadLetters.add(job);
         if (job != null
                 && !failed.contains(job.number)
                 && workers.stream()
@@ -218,6 +243,10 @@ public final class Jobs implements Workload {
     public void check(Findings findings) {
         DeliveryCheck check = new DeliveryCheck(run, findings, "the work queue", finished);
         check.onlyRequested(job -> job.matches(filter));
+        if (sticky) {
+            new DeliveryCheck(run, findings, "the sticky work queue", started)
+                    .inOrder(job -> job.transmissions == 1 && !deadLetters.contains(job));
+        }
         check.noLoss(
                 job -> job.matches(filter) && job.expirySeconds == 0,
                 queue,

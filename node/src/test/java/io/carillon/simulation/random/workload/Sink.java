@@ -5,7 +5,9 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
+import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
@@ -14,26 +16,25 @@ import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * A sink's real queue. This class stands in for its writer thread, and for a target with outages.
+ * A sink's real queues. This class stands in for its writer thread, and for a target with outages.
  */
 public final class Sink implements Workload {
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final RunContext run;
     private final String filter;
-    private final SinkSession session;
+    private final Growth growth;
+    private final List<Pump> pumps = new ArrayList<>();
     private final QueueModel queue;
     private final Inbox target = new Inbox();
-    private final List<Delivery> unconfirmed = new ArrayList<>();
-    private CompletableFuture<?> batch = CompletableFuture.completedFuture(null);
-    private long batchAt;
-    private long position = -1;
+
     private long downUntil;
 
     public Sink(RunContext run) {
@@ -47,70 +48,114 @@ public final class Sink implements Workload {
                 slows
                         ? QueueModel.LOSSLESS
                         : new QueueModel(capacity, Long.MAX_VALUE, false, false);
-        session = new SinkSession("archive", 0, 1, "0123456789abcdef", slows, false);
+        int parallel =
+                run.plan.has(Feature.PARTITIONS)
+                        ? run.settings.draw("sinks.archive.parallel", 1, 2)
+                        : 1;
+        growth = new Growth(run, "$sink/archive", parallel);
+        for (int i = 0; i < growth.partitionsMax(); i++) {
+            pumps.add(
+                    new Pump(
+                            new SinkSession(
+                                    "archive",
+                                    i,
+                                    parallel,
+                                    "0123456789abcde" + i,
+                                    slows,
+                                    false,
+                                    0,
+                                    0,
+                                    i >= parallel)));
+        }
         run.limitedFilters.add(filter);
     }
 
     @Override
     public void prepare() {
-        run.await(() -> run.onLeader(session.clientId(), shards -> enrol(new SinkQueues(shards))));
-        run.every(
-                300,
-                () -> {
-                    if (run.now() >= downUntil
-                            && (batch.isDone() || run.now() > batchAt + TIMEOUT_MILLIS)) {
-                        batchAt = run.now();
-                        batch =
-                                run.onLeader(
-                                        session.clientId(),
-                                        shards -> forward(new SinkQueues(shards)));
-                    }
-                });
+        for (Pump pump : pumps.subList(0, growth.base())) {
+            run.await(() -> run.onLeader(pump.session.clientId(), pump::step));
+        }
+        run.every(300, () -> pumps.forEach(Pump::poll));
     }
 
-    private CompletableFuture<SinkSession> enrol(SinkQueues queues) {
-        return queues.enrol(
-                session,
-                List.of(
-                        new Subscription(
-                                TopicFilter.of(filter),
-                                new SubscriptionOptions(
-                                        QoS.EXACTLY_ONCE,
-                                        false,
-                                        true,
-                                        SubscriptionOptions.RetainHandling.NEVER),
-                                0)));
-    }
+    /** Forwards one queue. */
+    private final class Pump {
+        private final SinkSession session;
+        private final List<Delivery> unconfirmed = new ArrayList<>();
+        private CompletableFuture<?> batch = CompletableFuture.completedFuture(null);
+        private long batchAt;
+        private long position = -1;
+        private boolean enrolled;
 
-    private CompletableFuture<?> forward(SinkQueues queues) {
-        return queues.read(session, 0, 50, 1 << 20)
-                .thenCompose(
-                        entries -> {
-                            entries.forEach(this::write);
-                            return entries.isEmpty()
-                                    ? CompletableFuture.completedFuture(true)
-                                    : queues.passedOn(session, entries);
-                        })
-                .thenRun(
-                        () -> {
-                            unconfirmed.forEach(delivery -> delivery.finishedAt = run.now());
-                            unconfirmed.clear();
-                        });
-    }
+        Pump(SinkSession session) {
+            this.session = session;
+        }
 
-    /** Like PostgreSQL and Kafka, the target stores its position with the messages. */
-    private void write(Queued entry) {
-        Published message = run.identify(entry.message());
-        if (entry.seq() > position && message != null) {
-            position = entry.seq();
-            run.trace.add("the sink writes", message, "at position", position);
-            unconfirmed.add(new Delivery(message, message.qos, false, 0, run.now()));
-            target.add(unconfirmed.getLast());
+        void poll() {
+            if (run.now() >= downUntil
+                    && (batch.isDone() || run.now() > batchAt + TIMEOUT_MILLIS)) {
+                batchAt = run.now();
+                batch = run.onLeader(session.clientId(), this::step);
+            }
+        }
+
+        CompletableFuture<Void> step(Shards shards) {
+            SinkQueues queues = new SinkQueues(shards);
+            PartitionLayout layout = growth.layout(shards);
+            if (!enrolled && session.index() < layout.target()) {
+                return enrol(queues).thenRun(() -> enrolled = true);
+            }
+            return session.index() < layout.settled()
+                    ? forward(queues)
+                    : CompletableFuture.completedFuture(null);
+        }
+
+        private CompletableFuture<SinkSession> enrol(SinkQueues queues) {
+            return queues.enrol(
+                    session,
+                    List.of(
+                            new Subscription(
+                                    TopicFilter.of(filter),
+                                    new SubscriptionOptions(
+                                            QoS.EXACTLY_ONCE,
+                                            false,
+                                            true,
+                                            SubscriptionOptions.RetainHandling.NEVER),
+                                    0)));
+        }
+
+        private CompletableFuture<Void> forward(SinkQueues queues) {
+            return queues.read(session, 0, 50, 1 << 20)
+                    .thenCompose(
+                            entries -> {
+                                entries.forEach(this::write);
+                                return entries.isEmpty()
+                                        ? CompletableFuture.completedFuture(true)
+                                        : queues.passedOn(session, entries);
+                            })
+                    .thenRun(
+                            () -> {
+                                unconfirmed.forEach(delivery -> delivery.finishedAt = run.now());
+                                unconfirmed.clear();
+                            });
+        }
+
+        /** Like PostgreSQL and Kafka, the target stores its position with the messages. */
+        private void write(Queued entry) {
+            Published message = run.identify(entry.message());
+            if (entry.seq() > position && message != null) {
+                position = entry.seq();
+                run.trace.add(
+                        "the sink writes", message, "at position", position, "of", session.index());
+                unconfirmed.add(new Delivery(message, message.qos, false, 0, run.now()));
+                target.add(unconfirmed.getLast());
+            }
         }
     }
 
     @Override
     public void start() {
+        growth.start();
         run.repeat(10_000, () -> downUntil = run.now() + run.world.upTo(8_000));
     }
 

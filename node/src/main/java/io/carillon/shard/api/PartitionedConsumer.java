@@ -1,0 +1,40 @@
+package io.carillon.shard.api;
+
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.topic.TopicSets;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A declared work queue or sink, as far as its partitions are concerned.
+ *
+ * @param name its {@link QueueKind#clientId}
+ */
+public record PartitionedConsumer(String name, List<String> filters, int partitions, KeyKind key) {
+    /** What stays in one partition. */
+    public enum KeyKind {
+        TOPIC,
+        PUBLISHER,
+        TOPIC_AND_PUBLISHER
+    }
+
+    boolean matches(Topic topic) {
+        for (int i = 0; i < filters.size(); i++) {
+            if (TopicSets.matches(filters.get(i), topic.name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Must never change: the order of messages depends on it. */
+    int keyHash(Publication publication) {
+        int topic = publication.message().topic().name().hashCode();
+        int publisher = Objects.hashCode(publication.publisherId());
+        return switch (key) {
+            case TOPIC -> topic;
+            case PUBLISHER -> publisher;
+            case TOPIC_AND_PUBLISHER -> topic * 0x01000193 + publisher;
+        };
+    }
+}

@@ -1,0 +1,144 @@
+package io.carillon.shard.state;
+
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.shard.api.PartitionLayout;
+import io.carillon.shard.api.PartitionLayouts;
+import io.carillon.shard.api.Publication;
+import io.carillon.topic.PartitionAddress;
+import io.carillon.topic.Partitions;
+
+/**
+ * A session as one partition of a work queue or sink, and its part in their growth. On the shard's
+ * loop.
+ */
+public final class QueuePartition {
+    /** For messages that were routed by the former layout and are still in flight. */
+    private static final long GRACE_MILLIS = 2_000;
+
+    private static final long RETRY_MILLIS = 100;
+
+    private final ShardContext shard;
+    private final DurableSession session;
+    private final PartitionLayouts layouts;
+    private final String consumer;
+    private final int index;
+    private final Partitions wanted;
+
+    /** The highest partition count by which a message came here. */
+    private int newestCount;
+
+    /** The position after the last message that came by a lower count. */
+    private long olderEndSeq;
+
+    /** The count for which the grace period is over. */
+    private int fencedCount;
+
+    private boolean busy;
+
+    QueuePartition(
+            ShardContext shard, DurableSession session, String consumer, int index, int base) {
+        this.shard = shard;
+        this.session = session;
+        this.layouts = shard.settings().features().layouts();
+        this.consumer = consumer;
+        this.index = index;
+        this.wanted = Partitions.one(index, base, PartitionAddress.consumerId(consumer));
+    }
+
+    /** Any thread. */
+    Partitions wanted() {
+        return wanted;
+    }
+
+    public PartitionLayout layout() {
+        return layouts.of(consumer, wanted.count());
+    }
+
+    /** Whether the message belongs here. To be called right before it is queued. */
+    public boolean accept(Publication publication) {
+        if (!wanted.contains(publication.message().topic(), publication.addresses())) {
+            return false;
+        }
+        PartitionAddress address =
+                PartitionAddress.find(publication.addresses(), wanted.consumer());
+        int count = address == null ? wanted.count() : address.count();
+        if (count != newestCount) {
+            olderEndSeq = session.outbox().endSeq() + (count < newestCount ? 1 : 0);
+            newestCount = Math.max(newestCount, count);
+        }
+        return true;
+    }
+
+    /** Whether another partition may still have earlier messages of its keys. */
+    public boolean isWaiting() {
+        return index >= wanted.count() && index >= layout().settled();
+    }
+
+    /**
+     * Called about once a second, once the session has its subscriptions.
+     *
+     * @param ordered whether new partitions must wait for this one's backlog
+     */
+    public void advanceGrowth(boolean ordered) {
+        if (index == 0) {
+            layouts.grow(consumer, wanted.count());
+        }
+        PartitionLayout layout = layout();
+        if (busy || session.ended() || !layout.awaits(index)) {
+            return;
+        }
+        if (layout.isOpening()) {
+            busy = true;
+            shard.routeAnnouncer()
+                    .await(
+                            shard.number(),
+                            () -> shard.later(() -> reportOnceDurable(layout, ordered)));
+        } else if (ordered && fencedCount < layout.count()) {
+            fence(layout.count());
+        } else if (!ordered || isDrained(layout.count())) {
+            busy = true;
+            reportOnceDurable(layout, ordered);
+        }
+    }
+
+    private void fence(int count) {
+        busy = true;
+        var _ =
+                layouts.fence()
+                        .whenComplete(
+                                (_, failure) ->
+                                        shard.schedule(
+                                                GRACE_MILLIS,
+                                                () -> {
+                                                    busy = false;
+                                                    fencedCount =
+                                                            failure == null ? count : fencedCount;
+                                                }));
+    }
+
+    private boolean isDrained(int count) {
+        Outbox outbox = session.outbox();
+        if (newestCount < count) {
+            return outbox.size().messages() == 0;
+        }
+        return outbox.size().messages() == 0 || outbox.oldestSeq() >= olderEndSeq;
+    }
+
+    /** The write conflicts with those of other leaders, so it is repeated soon. */
+    private void reportOnceDurable(PartitionLayout layout, boolean ordered) {
+        shard.journal().commitPiggybacked();
+        shard.journal()
+                .whenDurable(
+                        () -> {
+                            layouts.report(consumer, index, layout);
+                            shard.schedule(
+                                    RETRY_MILLIS,
+                                    () -> {
+                                        busy = false;
+                                        advanceGrowth(ordered);
+                                    });
+                        },
+                        () -> busy = false);
+    }
+}

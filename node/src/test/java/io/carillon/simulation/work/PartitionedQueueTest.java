@@ -1,0 +1,101 @@
+package io.carillon.simulation.work;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.mqtt.packet.ReasonCode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A work queue in several shards, which workers see as one. */
+class PartitionedQueueTest {
+    private final Bench bench = new Bench();
+
+    @ParameterizedTest
+    @EnumSource(names = {"STICKY_TOPIC", "STICKY_PUBLISHER"})
+    void growingUnderLoadKeepsEachKeysOrder(Strategy strategy) {
+        bench.strategy = strategy;
+        bench.inflight = 4;
+        bench.start(true);
+        bench.publish(800, 40, 4);
+        bench.workers(3, 30);
+        for (int partitions : List.of(3, 7)) {
+            bench.partitions = partitions;
+            bench.declare();
+            for (int i = 0; i < 25; i++) {
+                bench.publish(40, 40, 4);
+                bench.run(600);
+            }
+        }
+        bench.await(() -> bench.status().messages() == 0);
+
+        assertEquals(2_800, bench.finished.size());
+        int[] next = new int[40];
+        bench.finished.forEach(number -> assertEquals(next[number % 40]++, number / 40));
+        int used = 0;
+        for (int node = 0; node < 3; node++) {
+            var led = bench.nodes.node(node).shards().metrics().workQueuePartitions.values();
+            int busy = (int) led.stream().filter(each -> each.acknowledged() > 0).count();
+            assertTrue(busy > 0);
+            used += busy;
+        }
+        assertEquals(7, used);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ROUND_ROBIN", "STICKY_TOPIC"})
+    void theWindowAndTheTimeoutSpanAllPartitions(Strategy strategy) {
+        bench.strategy = strategy;
+        bench.partitions = 4;
+        bench.inflight = 5;
+        bench.timeoutMillis = 2_000;
+        bench.start(false);
+        bench.publish(30, 30, 4);
+        SimWorker worker = bench.worker().taking(1_500);
+        bench.await(
+                () -> {
+                    assertTrue(worker.open.size() <= 5);
+                    return bench.finished.size() == 25;
+                });
+        assertEquals(25 * 1_500, bench.now() - worker.received.getFirst().millis(), 200);
+        assertNull(worker.disconnect);
+
+        worker.taking(SimWorker.FOREVER);
+        bench.run(3_200);
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, worker.disconnect);
+    }
+
+    @Test
+    void noJobWaitsWhileAWorkerIsIdle() {
+        bench.partitions = 8;
+        bench.inflight = 1;
+        bench.start(false);
+        bench.workers(10, SimWorker.FOREVER);
+        bench.run(200);
+        bench.publish(10, 10, 4);
+        bench.run(200);
+
+        bench.workers.forEach(each -> assertEquals(1, each.open.size()));
+        assertEquals(0, bench.status().redelivered());
+    }
+
+    @Test
+    void fewStickyKeysReachAllWorkers() {
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.partitions = 16;
+        bench.start(false);
+        bench.worker();
+        bench.publish(24, 24, 4);
+        bench.awaitFinished(24);
+        List<SimWorker> later = bench.workers(3, 0);
+        bench.run(200);
+        bench.publish(24, 24, 4);
+        bench.awaitFinished(48);
+
+        later.forEach(each -> assertTrue(each.received.size() >= 3, each.numbers().toString()));
+    }
+}
