@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.session.PublishOutcome.Dropped;
 import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.Objects;
@@ -47,8 +48,12 @@ final class BridgeDirection implements RetryWindow.Output {
 
         boolean isIncoming();
 
-        /** Runs the task once the dead letter is durable. False if the bridge stores nothing. */
-        boolean deadLetter(Publish packet, String reason, Runnable stored);
+        /**
+         * Runs {@code stored} once the dead letter is durable. False if the bridge stores nothing.
+         *
+         * @param full runs if the dead-letter queue is full; null makes the bridge wait instead
+         */
+        boolean deadLetter(Publish packet, String reason, Runnable stored, @Nullable Runnable full);
 
         void later(long millis, Runnable task);
 
@@ -254,8 +259,16 @@ final class BridgeDirection implements RetryWindow.Output {
             settle(id, qos, reason);
             return;
         }
+        if (reason == ReasonCode.QUOTA_EXCEEDED
+                && Dropped.NOT_RETAINED.equals(text)
+                && window.forget(id)) {
+            // Subscribers have it, so it is not worth stopping the bridge for.
+            Publish packet = new Publish(IN_QUEUE, qos, false, false, id);
+            deadLetter(packet, cause, () -> drop(packet, cause));
+            return;
+        }
         if (reason == ReasonCode.QUOTA_EXCEEDED && isToCarillon()) {
-            // The same at the remote broker. A replayed dead letter would reach the others twice.
+            // A full receiver there. A replayed dead letter would reach the others twice.
             logRemoteDrop(text);
             answer(id, qos, ReasonCode.SUCCESS, null);
             return;
@@ -298,7 +311,10 @@ final class BridgeDirection implements RetryWindow.Output {
 
     /** The receiving broker has ended the connection; see {@link RetryWindow#ended}. */
     long lost(@Nullable ReasonCode reason, String cause) {
-        return end(Failure.ofDisconnect(reason, isToCarillon()), cause);
+        boolean pipeClosed = reason == null && ends().isIncoming();
+        return end(
+                pipeClosed ? Failure.TEMPORARY : Failure.ofDisconnect(reason, isToCarillon()),
+                cause);
     }
 
     boolean blamesBroker() {
@@ -311,14 +327,23 @@ final class BridgeDirection implements RetryWindow.Output {
     }
 
     private long end(Failure failure, String cause) {
-        if (ends != null) {
-            retained.ended(ends.to().nowMillis(), window.unsent().hasRetainedQos0());
+        if (ends != null
+                && retained.ended(ends.to().nowMillis(), window.unsent().hasRetainedQos0())) {
+            LOG.warn(
+                    "bridge {}: the connection ended while retained QoS 0 messages were on their way to {}; sending them again once a connection has lasted {} s",
+                    name,
+                    receiver(),
+                    retained.postponedMillis() / 1_000);
         }
         return window.ended(failure, cause);
     }
 
     @Override
     public void deadLetter(Publish packet, String reason) {
+        deadLetter(packet, reason, null);
+    }
+
+    private void deadLetter(Publish packet, String reason, @Nullable Runnable full) {
         recovered();
         Runnable stored =
                 () -> {
@@ -327,7 +352,7 @@ final class BridgeDirection implements RetryWindow.Output {
                             reason);
                     acknowledge(packet, ReasonCode.SUCCESS);
                 };
-        if (!packet.qos().acknowledged() || !ends().deadLetter(packet, reason, stored)) {
+        if (!packet.qos().acknowledged() || !ends().deadLetter(packet, reason, stored, full)) {
             drop(packet, reason);
         }
     }

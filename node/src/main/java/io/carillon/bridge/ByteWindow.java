@@ -1,6 +1,5 @@
 package io.carillon.bridge;
 
-import io.carillon.net.listen.channel.SlowestLink;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -17,16 +16,13 @@ final class ByteWindow {
     private static final int RECORD_BYTES_MAX = 16 << 10;
     private static final long QUEUEING_MILLIS = 500;
 
-    /** Less the headers of TCP and TLS. */
-    private static final double SLOWEST_BYTES_PER_MILLI =
-            0.8 * SlowestLink.BYTES_PER_SECOND / 1_000;
-
     /** Positions count the bytes of the connection. */
     private record Request(long start, long end, long confirmed, long sentMillis, long limit) {}
 
     /** By packet identifier; pings have negative numbers. */
     private final LinkedHashMap<Long, Request> requests = new LinkedHashMap<>();
 
+    private LinkRate rate = new LinkRate();
     private long limit = INITIAL_BYTES;
     private long written;
     private long requested;
@@ -40,8 +36,9 @@ final class ByteWindow {
         return limit;
     }
 
-    /** Continues with the limit of the previous connection. */
-    void startAt(long bytes) {
+    /** Continues with what the previous connection has learned. */
+    void startAt(long bytes, LinkRate known) {
+        rate = known;
         limit = bytes;
     }
 
@@ -80,7 +77,7 @@ final class ByteWindow {
         if (oldest != null
                 && oldest.getKey() > 0
                 && nowMillis - oldest.getValue().sentMillis()
-                        < (written - confirmed) / SLOWEST_BYTES_PER_MILLI) {
+                        < (written - confirmed) / LinkRate.SLOWEST_BYTES_PER_MILLI) {
             requests.remove(-pingResponses);
         } else {
             answered(-pingResponses, nowMillis);
@@ -104,6 +101,7 @@ final class ByteWindow {
         roundTripMillis = minimal ? millis : Math.min(roundTripMillis, millis);
 
         bytesPerMilli = (double) (request.end() - request.confirmed()) / millis;
+        rate.delivered(request.end() - request.confirmed(), millis);
         long targetMillis = roundTripMillis * 3 / 2 + QUEUEING_MILLIS;
         long target = (long) (bytesPerMilli * targetMillis);
         if (millis <= targetMillis) {
@@ -126,10 +124,17 @@ final class ByteWindow {
      *
      * @param recordBytes how many more bytes the receiver may need before it can decrypt it
      */
-    long transferMillis(int recordBytes) {
+    long transferMillis(int recordBytes, long connectMillis) {
+        return rate.millisFor(awaitedBytes(recordBytes), Math.min(connectMillis, roundTripMillis));
+    }
+
+    void timedOut(int recordBytes, long silentMillis) {
+        rate.timedOut(awaitedBytes(recordBytes), silentMillis);
+    }
+
+    private long awaitedBytes(int recordBytes) {
         Map.Entry<Long, Request> oldest = requests.firstEntry();
         long end = oldest == null ? confirmed : oldest.getValue().end() + recordBytes;
-        double rate = Math.max(SLOWEST_BYTES_PER_MILLI, bytesPerMilli / 4);
-        return (long) ((Math.min(end, written) - confirmed) / rate);
+        return Math.min(end, written) - confirmed;
     }
 }

@@ -8,6 +8,9 @@ package io.carillon.bridge;
  * <pre>
  *   IDLE ── header ──▶ HEADER ── all but the last byte ──▶ BODY ── last byte ──▶ COMPLETE
  * </pre>
+ *
+ * <p>A close in mid-payload may be a size limit. So the next probe first sends as many bytes in
+ * small packets (CONTROL), which a bad link carries no better than the message.
  */
 final class CloseProbe {
     /** A probe leaves the link idle, so most attempts on a bad link are ordinary ones. */
@@ -15,6 +18,9 @@ final class CloseProbe {
 
     /** A packet up to this size is sent whole. */
     private static final int HEADER_BYTES = 256;
+
+    /** By chance, a control passes and the attempts after it fail at most one time in ten. */
+    private static final int CONTROLS = 5;
 
     private static final long SLACK_MILLIS = 200;
     private static final long REACTION_MILLIS_MAX = 10_000;
@@ -32,6 +38,12 @@ final class CloseProbe {
         void release(int bytes);
 
         void releaseAll();
+
+        /**
+         * Runs the task once the broker has received so many bytes of {@link Filler}. False if it
+         * accepts none.
+         */
+        boolean sendFiller(int bytes, Runnable delivered);
     }
 
     interface Timer {
@@ -44,7 +56,9 @@ final class CloseProbe {
         IDLE,
         HEADER,
         BODY,
-        COMPLETE
+        COMPLETE,
+        CONTROL,
+        AFTER_CONTROL
     }
 
     // Of the current connection.
@@ -62,9 +76,19 @@ final class CloseProbe {
     /** Consecutive closes within the window after a header or a last byte. */
     private int hits;
 
+    /** Consecutive controls that passed while the message did not. */
+    private int controls;
+
+    private boolean controlDue;
+    private int packetBytes;
     private int misses;
     private int idleWindows;
     private int idleCloses;
+
+    /** A probe begins with a pause of its own, and a link that passes controls needs none. */
+    boolean needsNoBackoff() {
+        return isDue() || controls > 0;
+    }
 
     boolean isDue() {
         return ordinaryLeft == 0;
@@ -72,6 +96,15 @@ final class CloseProbe {
 
     /** Sends the message that {@code write} encodes, in stages. */
     void start(Wire wire, Timer timer, Runnable write) {
+        Runnable afterControl =
+                () -> {
+                    stage = Stage.AFTER_CONTROL;
+                    write.run();
+                };
+        if (controlDue && wire.sendFiller(packetBytes, afterControl)) {
+            stage = Stage.CONTROL;
+            return;
+        }
         windowMillis = Math.max(wire.roundTripMillis(), reactionMillis) * 3 / 2 + SLACK_MILLIS;
         // It varies, or a link that always lasts equally long could look like a broker.
         int windows = blamesBroker() ? 1 : 1 + probes++ % 3;
@@ -85,6 +118,7 @@ final class CloseProbe {
     }
 
     private void sendHeader(Wire wire, Timer timer, int bytes) {
+        packetBytes = bytes;
         split = bytes > HEADER_BYTES;
         if (!split) {
             complete(wire);
@@ -114,7 +148,7 @@ final class CloseProbe {
 
     /** The connection was closed without a reason. Returns true if the broker did that. */
     boolean closed(long nowMillis) {
-        int hitsBefore = hits;
+        int evidenceBefore = hits + controls;
         switch (stage) {
             case OFF -> ordinaryLeft = Math.max(0, ordinaryLeft - 1);
             case IDLE -> {
@@ -128,12 +162,19 @@ final class CloseProbe {
                 // It may also have been a late reaction to the header.
                 reactionMillis = SLACK_MILLIS * Math.min(misses, 5);
                 bodyMillis = 0;
+                controlDue = true;
                 ordinaryLeft = ORDINARY_ATTEMPTS;
             }
             case COMPLETE -> closedAfter(nowMillis - completedMillis);
+            case CONTROL -> {
+                controls = 0;
+                controlDue = false;
+                ordinaryLeft = ORDINARY_ATTEMPTS;
+            }
+            case AFTER_CONTROL -> ordinaryLeft = ++controls < CONTROLS ? ORDINARY_ATTEMPTS : 0;
         }
         stage = Stage.OFF;
-        return hits > hitsBefore && blamesBroker();
+        return hits + controls > evidenceBefore && blamesBroker();
     }
 
     private void closedAfter(long millis) {
@@ -160,7 +201,8 @@ final class CloseProbe {
     boolean blamesBroker() {
         double closesPerWindow = (idleCloses + 1.0) / Math.max(1, idleWindows);
         double chances = (misses + 1.0) * (misses + 1.0);
-        return hits > 0 && StrictMath.pow(closesPerWindow, hits) * chances < COINCIDENCE_MAX;
+        return controls >= CONTROLS
+                || (hits > 0 && StrictMath.pow(closesPerWindow, hits) * chances < COINCIDENCE_MAX);
     }
 
     boolean sawNetworkFail() {

@@ -42,8 +42,8 @@ enum Failure {
                     TEMPORARY;
             case IMPLEMENTATION_SPECIFIC_ERROR, QUOTA_EXCEEDED ->
                     fromCarillon ? TEMPORARY : UNCLEAR;
-            // A Carillon always gives its reason.
-            case null -> fromCarillon ? TEMPORARY : CLOSED;
+            // A Carillon gives its reason, but a proxy in front of it does not.
+            case null -> CLOSED;
             default -> UNCLEAR;
         };
     }

@@ -19,6 +19,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,7 @@ final class Link implements MqttClient.User {
     private final LinkHistory history;
     private final MqttClient remote;
     private final Future<?> late;
+    private final List<Future<?>> postponed = new ArrayList<>();
     private @Nullable MqttClient local;
     private @Nullable RemoteSubscriber subscribing;
     private boolean remoteAsked;
@@ -91,7 +94,7 @@ final class Link implements MqttClient.User {
                         .scheduleWithFixedDelay(
                                 this::late, OPEN_SECONDS_MAX, OPEN_SECONDS_MAX, TimeUnit.SECONDS);
         this.remote = RemoteEnd.client(setup, this);
-        remote.window().startAt(history.windowBytes);
+        remote.window().startAt(history.windowBytes, history.rate);
     }
 
     /** Begins to connect. Once. */
@@ -209,7 +212,8 @@ final class Link implements MqttClient.User {
         in.begin(new Ends(remote, here), history.newRemoteSession);
         history.newRemoteSession = false;
         history.roundTripMillis = remote.roundTripMillis();
-        subscribe(here);
+        subscribe(out.retained(), () -> subscribeLocally(here));
+        subscribe(in.retained(), this::subscribeRemotely);
         RemoteEnd.tell(setup, remote, true);
         Integer serverKeepAlive = remote.server().serverKeepAliveSeconds();
         remote.keepAlive(
@@ -220,12 +224,30 @@ final class Link implements MqttClient.User {
         remote.resume();
     }
 
-    private void subscribe(MqttClient here) {
+    private void subscribe(RetainedSync retained, Runnable subscribe) {
+        subscribe.run();
+        if (retained.postponedMillis() > 0) {
+            Runnable again =
+                    () -> {
+                        retained.resume();
+                        subscribe.run();
+                        turnEnded(remote);
+                    };
+            postponed.add(
+                    setup.loop()
+                            .schedule(again, retained.postponedMillis(), TimeUnit.MILLISECONDS));
+        }
+    }
+
+    private void subscribeLocally(MqttClient here) {
         if (out.retained().isNeeded()) {
             setup.out().subscribe(here, RetainHandling.ALWAYS);
         } else if (!history.subscribedLocally) {
             setup.out().subscribe(here, RetainHandling.NEVER); // a QoS may have changed
         }
+    }
+
+    private void subscribeRemotely() {
         // Before 5.0 a SUBSCRIBE brings all retained messages, whether wanted or not.
         boolean retained = in.retained().isNeeded();
         if (remote.version().hasProperties() || retained || !history.subscribedRemotely) {
@@ -356,6 +378,7 @@ final class Link implements MqttClient.User {
                         : Math.min(remote.window().limit(), 8 * ByteWindow.INITIAL_BYTES);
         out.end();
         in.end();
+        postponed.forEach(each -> each.cancel(false));
         late.cancel(false);
         remote.close();
         if (local != null) {
@@ -413,7 +436,8 @@ final class Link implements MqttClient.User {
         }
 
         @Override
-        public boolean deadLetter(Publish packet, String reason, Runnable stored) {
+        public boolean deadLetter(
+                Publish packet, String reason, Runnable stored, @Nullable Runnable full) {
             if (setup.config().cleanStart()) {
                 return false;
             }
@@ -429,7 +453,9 @@ final class Link implements MqttClient.User {
                                             0,
                                             Boolean.TRUE.equals(fits)
                                                     ? stored
-                                                    : () -> notStored(failure)));
+                                                    : failure == null && full != null
+                                                            ? full
+                                                            : () -> notStored(failure)));
             return true;
         }
 

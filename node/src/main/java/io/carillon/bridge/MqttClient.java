@@ -15,6 +15,8 @@ import io.carillon.mqtt.packet.Pingresp;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Unsuback;
+import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.net.listen.channel.LingeringClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -80,6 +82,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     private @Nullable ByteBuf unread;
     private @Nullable ByteBuf unsent;
     private @Nullable Future<?> pings;
+    private @Nullable Filler filler;
     private long bytesToSkip;
     private boolean processing;
     private boolean paused;
@@ -182,6 +185,8 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         window.written(out.writerIndex() - start);
         if (packet instanceof Pingreq) {
             window.pinged(nowMillis());
+        } else if (packet instanceof Unsubscribe request) {
+            window.requested(request.packetId(), nowMillis());
         } else if (packet instanceof Publish publish && publish.qos().acknowledged()) {
             window.requested(publish.packetId(), nowMillis());
         } else if (packet instanceof Publish && pings != null && window.needsPing()) {
@@ -213,6 +218,19 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
             out.setByte(level, out.getByte(level) | PRIVATE_BRIDGE);
         }
         flush();
+    }
+
+    @Override
+    public boolean sendFiller(int bytes, Runnable delivered) {
+        filler = new Filler(bytes, delivered);
+        continueFiller();
+        return filler != null;
+    }
+
+    private void continueFiller() {
+        if (filler != null && !filler.sendNext(this)) {
+            filler = null;
+        }
     }
 
     @Override
@@ -269,9 +287,10 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     /** A ping waits behind a large message, and no response comes until that has arrived. */
     private void ping(int seconds) {
         silentIntervals = heard || paused || withholding ? 0 : silentIntervals + 1;
-        long neededMillis =
-                roundTripMillis + window.transferMillis(encrypted ? window.recordBytes() : 0);
-        if (1_000L * seconds * silentIntervals > neededMillis) {
+        long silentMillis = 1_000L * seconds * silentIntervals;
+        int recordBytes = encrypted ? window.recordBytes() : 0;
+        if (silentMillis > roundTripMillis + window.transferMillis(recordBytes, roundTripMillis)) {
+            window.timedOut(recordBytes, silentMillis);
             timeOut("keep-alive timeout");
             return;
         }
@@ -469,6 +488,10 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
             case Puback ack -> window.answered(ack.packetId(), nowMillis());
             case Pubrec ack -> window.answered(ack.packetId(), nowMillis());
             case Pingresp _ -> window.pingAnswered(nowMillis());
+            case Unsuback ack -> {
+                window.answered(ack.packetId(), nowMillis());
+                continueFiller();
+            }
             case null, default -> {}
         }
         if (packet != null) {

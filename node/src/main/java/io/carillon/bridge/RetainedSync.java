@@ -10,16 +10,29 @@ final class RetainedSync {
     private static final int ATTEMPTS_MAX = 3;
 
     private static final long IN_TRANSIT_MILLIS = 3_000;
-    private static final long DURATION_MILLIS_MAX = 60_000;
+    private static final long BRIEF_MILLIS = 60_000;
+
+    /** Later messages are updates, which look the same. */
+    private static final long DURATION_MILLIS_MAX = 3_600_000;
 
     private boolean needed = true;
     private boolean running;
     private int attempts;
+    private long postponedMillis;
     private long subscribedMillis;
     private long inTransitUntilMillis = Long.MIN_VALUE;
 
     boolean isNeeded() {
         return needed;
+    }
+
+    /** How long a connection must last before {@link #resume}; 0 if nothing is postponed. */
+    long postponedMillis() {
+        return needed ? 0 : postponedMillis;
+    }
+
+    void resume() {
+        needed = true;
     }
 
     /** An earlier start or another node has done it. */
@@ -31,6 +44,7 @@ final class RetainedSync {
     void restart() {
         needed = true;
         attempts = 0;
+        postponedMillis = 0;
     }
 
     void subscribed(long nowMillis) {
@@ -44,16 +58,23 @@ final class RetainedSync {
     }
 
     /**
-     * The connections have ended.
+     * The connections have ended. Returns true if the next attempt is postponed.
      *
      * @param unsent whether retained QoS 0 messages were still waiting for the link
      */
-    void ended(long nowMillis, boolean unsent) {
-        // Later ones are updates, which look the same.
-        boolean early = nowMillis - subscribedMillis < DURATION_MILLIS_MAX;
-        if (running && early && (unsent || nowMillis < inTransitUntilMillis)) {
-            needed = ++attempts < ATTEMPTS_MAX;
+    boolean ended(long nowMillis, boolean unsent) {
+        if (!running) {
+            return false;
         }
         running = false;
+        long millis = nowMillis - subscribedMillis;
+        boolean interrupted =
+                millis < DURATION_MILLIS_MAX && (unsent || nowMillis < inTransitUntilMillis);
+        needed = interrupted && millis < BRIEF_MILLIS && ++attempts < ATTEMPTS_MAX;
+        postponedMillis =
+                interrupted && !needed
+                        ? Math.max(BRIEF_MILLIS, 2 * Math.max(millis, postponedMillis))
+                        : 0;
+        return postponedMillis > 0;
     }
 }

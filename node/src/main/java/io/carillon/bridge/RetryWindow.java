@@ -193,7 +193,7 @@ final class RetryWindow {
         boolean known = isSuspect(oldest());
         Suspect oldest = suspectOldest();
         if (failure == Failure.CLOSED && !oldest.closed(output.wire().nowMillis())) {
-            return oldest.probe.isDue() ? 0 : -1; // a probe begins with a pause of its own
+            return oldest.probe.needsNoBackoff() ? 0 : -1;
         }
         blame(cause, failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
         // A witness follows at once, before a full broker can make room.

@@ -16,7 +16,10 @@ public sealed interface PublishOutcome {
     }
 
     /** A full receiver discarded it by its policy, and all others have it. It is not retried. */
-    record Dropped(String cause) implements PublishOutcome {}
+    record Dropped(String cause) implements PublishOutcome {
+        /** Bridges recognize this text in an acknowledgement, so it must not change. */
+        public static final String NOT_RETAINED = "the retained store is full";
+    }
 
     /** A receiver still needs it, so its publisher must keep it. Others may have it. */
     record Rejected(Reason reason, String cause) implements PublishOutcome {}
@@ -88,10 +91,10 @@ public sealed interface PublishOutcome {
     private int severity() {
         return switch (this) {
             case Stored _, NoSubscribers _ -> 0;
-            case Dropped _ -> 1;
-            case Invalid _, Denied _ -> 2;
-            case Rejected _ -> isRecorded(false) ? 3 : isRecorded(true) ? 4 : 5;
-            case NotLeader _ -> 6;
+            case Dropped(String cause) -> cause.equals(Dropped.NOT_RETAINED) ? 2 : 1;
+            case Invalid _, Denied _ -> 3;
+            case Rejected _ -> isRecorded(false) ? 4 : isRecorded(true) ? 5 : 6;
+            case NotLeader _ -> 7;
         };
     }
 }

@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.Topic;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests how packets of one broker become packets at the other. */
@@ -52,7 +53,8 @@ final class BridgeDirectionTest {
             List<Runnable> timers)
             implements BridgeDirection.Ends {
         @Override
-        public boolean deadLetter(Publish packet, String reason, Runnable stored) {
+        public boolean deadLetter(
+                Publish packet, String reason, Runnable stored, @Nullable Runnable full) {
             return storing.add(stored);
         }
 

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The incoming direction of a bridge for one connection. The test carries its packets. */
 public final class InboundRelay {
@@ -46,7 +47,11 @@ public final class InboundRelay {
                     }
 
                     @Override
-                    public boolean deadLetter(Publish packet, String reason, Runnable stored) {
+                    public boolean deadLetter(
+                            Publish packet,
+                            String reason,
+                            Runnable stored,
+                            @Nullable Runnable full) {
                         throw new AssertionError("a valid message became a dead letter: " + reason);
                     }
 

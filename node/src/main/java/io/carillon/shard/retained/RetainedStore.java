@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets, clears, expires and reads the retained messages of a shard. */
 public final class RetainedStore {
-    public static final PublishOutcome FULL = new Dropped("the retained store is full");
+    public static final PublishOutcome FULL = new Dropped(Dropped.NOT_RETAINED);
 
     private static final int PAGE_ROWS = 256;
     private static final long PAGE_BYTES = 256 * 1024;

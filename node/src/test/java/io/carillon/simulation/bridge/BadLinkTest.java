@@ -9,7 +9,10 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.history.Published;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +92,61 @@ final class BadLinkTest {
         sites.link.shape(1, 0);
         sites.awaitAt(sites.backend, 30, sent);
         assertEquals(0, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "300, true"})
+    void aLargeMessageDoesNotHideADeadLink(int latency, boolean measured) {
+        sites.edge.set("bridges.b.keepAlive", "5s");
+        sites.link.shape(latency, 125_000);
+        sites.start("3.1.1");
+        List<Published> sent = sites.publish("up/a", 1, 1, measured ? 200_000 : 10);
+        sites.world.pass(15_000);
+        sites.link.blackhole();
+        sent.addAll(sites.publish("up/a", 1, 1, 200_000));
+        sites.awaitAt(sites.backend, measured ? 30 : 15, sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.1.1, 30000, 1000000", "3.1.1, 5000, 8000", "5, 30000, 100000", "5, 200, 8000"})
+    void aProxysSizeLimitMakesADeadLetter(String protocol, int limit, int rate) {
+        sites.link.shape(20, rate);
+        sites.start(protocol);
+        sites.link.packetLimit(limit);
+        sites.publish("up/a", 1, 1, Math.max(20_000, 7 * limit));
+        sites.awaitAt(sites.backend, 120, sites.publish("up/a", 1, 5, 20));
+        assertEquals(1, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aFullRetainedStoreMakesDeadLettersButDoesNotStopTheBridge(int qos) {
+        sites.central.set("mqtt.retained.maxMessages", "1");
+        sites.edge.set("bridges.b.queue.maxMessages", "3");
+        sites.start("5");
+        List<Published> sent = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            sent.addAll(sites.publish("up/" + i + "/retained", qos, 1, 10));
+            sites.world.pass(1_000);
+        }
+        assertEquals(sent, received(sites.backend));
+        assertEquals(7, sites.deadLetters());
+        assertEquals(1, sites.link.connections());
+    }
+
+    @Test
+    void interruptedRetainedValuesAreSentOnceTheLinkLasts() {
+        sites.link.shape(50, 2_000);
+        sites.link.cut(10_000);
+        sites.link.quota(10_000);
+        sites.startBrokers("5");
+        Set<Published> sent = new HashSet<>();
+        for (int i = 0; i < 40; i++) {
+            sent.addAll(sites.publish("up/" + i + "/retained", 0, 1, 1_000));
+        }
+        sites.await(60, () -> sites.link.connections() == 4);
+        sites.link.quota(Long.MAX_VALUE);
+        sites.await(100, () -> received(sites.backend).containsAll(sent));
     }
 
     /** The broker closes on the header of a large packet, or after a topic with too many levels. */

@@ -52,14 +52,19 @@ final class Sites {
     }
 
     void start(String protocol) {
+        startBrokers(protocol);
+        await(30, () -> bridge().isConnected());
+        world.pass(4_000);
+    }
+
+    void startBrokers(String protocol) {
         edge.set("bridges.b.protocol", protocol);
         run.cluster.bridgeOver(link);
         central.start();
         edge.start();
         device.goOnline();
         backend.goOnline();
-        await(30, () -> device.isServed() && backend.isServed() && bridge().isConnected());
-        world.pass(4_000);
+        await(30, () -> device.isServed() && backend.isServed());
     }
 
     BridgeState bridge() {

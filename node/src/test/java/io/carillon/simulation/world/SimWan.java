@@ -21,6 +21,7 @@ public final class SimWan {
     private long latencyMillis;
     private long bytesPerSecond;
     private long quotaBytes = Long.MAX_VALUE;
+    private long packetBytesMax = Long.MAX_VALUE;
     private long downUntil;
     private int connections;
 
@@ -39,6 +40,11 @@ public final class SimWan {
     /** Resets each connection once the remote broker has read so many bytes from it. */
     public void quota(long bytes) {
         quotaBytes = bytes;
+    }
+
+    /** Resets a connection after so many bytes of one packet, as a proxy with a size limit does. */
+    public void packetLimit(long bytes) {
+        packetBytesMax = bytes;
     }
 
     /** Resets all connections, and refuses new ones for that time. */
@@ -74,6 +80,29 @@ public final class SimWan {
                 return HeapAllocator.UNTRACKED;
             }
         };
+    }
+
+    /** Tracks the offset within the current MQTT packet. */
+    private static final class Framing {
+        int offset;
+        private int remaining;
+        private boolean inBody;
+
+        void read(byte[] bytes) {
+            for (byte each : bytes) {
+                if (inBody) {
+                    remaining--;
+                } else if (offset > 0) {
+                    remaining |= (each & 0x7F) << (7 * (offset - 1));
+                    inBody = each >= 0;
+                }
+                offset++;
+                if (inBody && remaining == 0) {
+                    offset = 0;
+                    inBody = false;
+                }
+            }
+        }
     }
 
     private final class Connection {
@@ -116,7 +145,8 @@ public final class SimWan {
         }
 
         private void poll() {
-            if (far.bytesRead >= quotaBytes && open.contains(this)) {
+            if ((far.bytesRead >= quotaBytes || far.framing.offset > packetBytesMax)
+                    && open.contains(this)) {
                 reset();
             }
             for (End end : List.of(near, far)) {
@@ -130,6 +160,7 @@ public final class SimWan {
             private final ByteStream out;
             private boolean alive = true;
             private long bytesRead;
+            private final Framing framing = new Framing();
 
             End(ByteStream in, ByteStream out) {
                 this.out = out;
@@ -158,6 +189,7 @@ public final class SimWan {
             @Override
             public void read(byte[] bytes) {
                 bytesRead += bytes.length;
+                framing.read(bytes);
                 world.in(0, Connection.this::poll);
             }
 
