@@ -72,9 +72,10 @@ final class SessionFields {
     private static final int PROBE = 110;
     private static final int PROBED = 111;
 
-    /** Sent by position, so only append. */
-    private static final List<Liveness> LIVENESS =
-            List.of(Liveness.WAITING, Liveness.FINISHED, Liveness.GONE);
+    // The states in PROBED.
+    private static final int WAITING = 0;
+    private static final int FINISHED = 1;
+    private static final int GONE = 2;
 
     private static final int RETAIN = 4;
 
@@ -101,8 +102,13 @@ final class SessionFields {
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets, clock);
             case Detached _, SessionMessage.Paused _, SessionMessage.Probe _ -> {}
-            case SessionMessage.Probed(_, var liveness) ->
-                    out.putNumber(LIVENESS.indexOf(liveness));
+            case SessionMessage.Probed(_, Liveness.Waiting _) -> out.putNumber(WAITING);
+            case SessionMessage.Probed(_, Liveness.Finished state) ->
+                    out.putNumber(FINISHED)
+                            .putNumber(state.ageMillis())
+                            .putFlag(state.publishes())
+                            .putFlag(state.qos2());
+            case SessionMessage.Probed(_, Liveness.Gone _) -> out.putNumber(GONE);
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
             case AuditRequest(_, int shard) -> out.putNumber(shard);
@@ -184,7 +190,14 @@ final class SessionFields {
             case PROBE -> new SessionMessage.Probe(connection);
             case PROBED ->
                     new SessionMessage.Probed(
-                            connection, LIVENESS.get(in.getInt(0, LIVENESS.size() - 1)));
+                            connection,
+                            switch (in.getInt(WAITING, GONE)) {
+                                case WAITING -> new Liveness.Waiting();
+                                case FINISHED ->
+                                        new Liveness.Finished(
+                                                in.getNumber(), in.getFlag(), in.getFlag());
+                                default -> new Liveness.Gone();
+                            });
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());

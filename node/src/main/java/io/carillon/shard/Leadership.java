@@ -9,7 +9,6 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
@@ -17,6 +16,7 @@ import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.DeferredSessions;
+import io.carillon.shard.lifecycle.ProbeVerdict;
 import io.carillon.shard.lifecycle.ReattachBarrier;
 import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
@@ -317,9 +317,9 @@ final class Leadership {
         admit(request, null);
     }
 
-    private void admit(AttachRequest request, @Nullable Liveness liveness) {
+    private void admit(AttachRequest request, @Nullable ProbeVerdict verdict) {
         try {
-            attachments.attach(request, liveness);
+            attachments.attach(request, verdict);
         } catch (RuntimeException e) {
             commandFailed(e);
             ReasonCode reason =

@@ -164,7 +164,9 @@ final class PeerCodecTest {
                         3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
                 new SessionMessage.Paused(1),
                 new SessionMessage.Probe(1),
-                new SessionMessage.Probed(1, Liveness.GONE),
+                new SessionMessage.Probed(1, new Liveness.Gone()),
+                new SessionMessage.Probed(1, new Liveness.Waiting()),
+                new SessionMessage.Probed(1, new Liveness.Finished(300, true, false)),
                 new SessionMessage.Command(3, new SubscribeCommand(1, List.of(), true)),
                 new SessionMessage.Close(1, ReasonCode.SESSION_TAKEN_OVER, "taken over"),
                 new PeerMessage.Publishing(

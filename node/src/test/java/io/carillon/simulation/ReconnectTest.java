@@ -27,6 +27,7 @@ import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimSocket;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -153,6 +155,10 @@ class ReconnectTest {
         return device;
     }
 
+    private void sendAndClose(Packet... packets) {
+        new Device(follower, packets).socket.close();
+    }
+
     /** The follower reads all of it only after a second. */
     private void sendLate(Packet... packets) {
         Device attempt = new Device(follower, packets);
@@ -266,8 +272,7 @@ class ReconnectTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPersistentSensorsQos2MessageIsPublishedIfItCannotBeRetransmitted(boolean released) {
-        start(false, 1);
-        connected(leader);
+        start(true, 1);
         Pubrel release = new Pubrel(released ? 1 : 2);
         sendLate(
                 connect(ID, false),
@@ -275,8 +280,83 @@ class ReconnectTest {
                 release,
                 release,
                 DISCONNECT);
-        bed.step(2_000);
+        connected(leader);
+        bed.step(8_000);
         assertEquals(released ? List.of("reading") : List.of(), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aSensorReplacesItsOlderConnection(boolean clustered, boolean clean) {
+        start(clustered, 1);
+        Device stale = connected(leader);
+        bed.step(clustered ? 1_000 : 0);
+        sendAndClose(connect(ID, clean), publish("reading", QoS.EXACTLY_ONCE), DISCONNECT);
+        bed.step(1_000);
+
+        assertFalse(stale.socket.isOpenAtServer());
+        assertEquals(List.of("will", "reading"), monitor.topics());
+    }
+
+    @Test
+    void aPauseDoesNotMakeASensorsAttemptLookNew() {
+        start(true, 1);
+        bed.machine(follower).pause(1_800);
+        sendAndClose(connect(ID, true), publish("reading", QoS.AT_LEAST_ONCE), DISCONNECT);
+        Device device = connected(leader);
+        bed.step(8_000);
+
+        assertTrue(device.socket.isOpenAtServer());
+        assertEquals(List.of("reading"), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void overlappingConnectionsOfAPersistentSensorTakeTurns(boolean clustered) {
+        start(clustered, 1);
+        bed.machine(follower).pause(20);
+        for (int id = 1; id <= 10; id++) {
+            Message reading = Message.of(Topic.of("reading"), new byte[id]);
+            sendAndClose(
+                    connect(ID, false),
+                    new Publish(reading, QoS.EXACTLY_ONCE, false, false, id),
+                    DISCONNECT);
+        }
+        bed.step(3_000);
+
+        assertEquals(Collections.nCopies(10, "reading"), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateSensorMayReuseAReleasedIdentifier(boolean clean) {
+        start(true, 1);
+        sendLate(
+                connect(ID, clean),
+                publish("a", QoS.EXACTLY_ONCE),
+                new Pubrel(1),
+                publish("b", QoS.EXACTLY_ONCE),
+                new Pubrel(1),
+                DISCONNECT);
+        connected(leader);
+        bed.step(8_000);
+
+        assertEquals(List.of("a", "b"), monitor.topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetainedValueNeedsNoDisconnectUnlessItMayBeOutdated(boolean late) {
+        start(true, 1);
+        Device device = connected(leader);
+        if (late) {
+            bed.machine(follower).pause(1_000);
+        }
+        sendAndClose(connect(ID, false), publish("reading", QoS.AT_LEAST_ONCE));
+        bed.step(3_000);
+
+        assertTrue(device.socket.isOpenAtServer());
+        assertEquals(late ? List.of() : List.of("reading"), monitor.topics());
     }
 
     @Test

@@ -63,12 +63,15 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     private final ClientConnection connection;
     private final Broker broker;
     private final OpenConnections open;
+    private final long openedNanos;
+    private final long acceptDelayMillis;
     private @Nullable NegotiatedOptions negotiated;
     private @Nullable Exchange exchange;
     private @Nullable Accepted accepted;
     private boolean counted;
     private boolean queued;
     private boolean extended;
+    private boolean leftAtOnce;
     private long allowedMillis;
     private long connectNanos;
 
@@ -76,6 +79,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         this.connection = connection;
         this.broker = broker;
         this.open = open;
+        openedNanos = nowNanos();
+        acceptDelayMillis = broker.sessions().acceptDelayMillis();
         open.stalled().opened(connection.channel());
         startTimeout();
     }
@@ -354,6 +359,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         broker.decoderLimits(),
                         verdict.data()));
         connection.count(NetCount.CONNECTS_ACCEPTED);
+        if (!connection.hasPendingInput()) {
+            connection.out().measureRoundTrip();
+        }
         ConnectedStage stage =
                 new ConnectedStage(connection, broker, open, client, agreed, attached);
         connection.stage(stage);
@@ -370,9 +378,13 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     public boolean outlivesClient() {
-        return connection.hasPendingPublish()
-                || connection.hasPendingDisconnect()
-                        && nowNanos() - connectNanos < PIPELINED_NANOS_MAX;
+        leftAtOnce = nowNanos() - connectNanos < PIPELINED_NANOS_MAX;
+        return connection.hasPendingPublish() || connection.hasPendingDisconnect() && leftAtOnce;
+    }
+
+    /** At most how long ago the client connected. */
+    long ageMillis() {
+        return acceptDelayMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos() - openedNanos);
     }
 
     /**
@@ -380,6 +392,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
      * messages behind.
      */
     boolean publishWithoutSession() {
+        if (!connection.channel().isOpen()) { // its inactive event may still be queued
+            connection.lost("the client closed the connection");
+        }
         if (!connection.hasPendingPublish()
                 || !connection.isClientGone() && !connection.hasPendingDisconnect()) {
             return false;
@@ -389,7 +404,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         connection,
                         broker,
                         Objects.requireNonNull(negotiated),
-                        Objects.requireNonNull(accepted).identity())
+                        Objects.requireNonNull(accepted).identity(),
+                        connection.hasPendingDisconnect() || leftAtOnce && acceptDelayMillis == 0)
                 .start();
         return true;
     }

@@ -105,9 +105,15 @@ final class LocalClientChannel implements ClientChannel {
 
     private Liveness liveness() {
         if (isOpen() && canRetry()) {
-            return Liveness.WAITING;
+            return new Liveness.Waiting();
         }
-        return connection.hasPendingDisconnect() ? Liveness.FINISHED : Liveness.GONE;
+        ConnectFlow flow = connecting;
+        return flow != null && connection.hasPendingDisconnect()
+                ? new Liveness.Finished(
+                        flow.ageMillis(),
+                        connection.hasPendingPublish(),
+                        connection.hasPendingQos2Publish())
+                : new Liveness.Gone();
     }
 
     @Override

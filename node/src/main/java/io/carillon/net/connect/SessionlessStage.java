@@ -35,7 +35,10 @@ final class SessionlessStage implements Stage {
     private final NegotiatedOptions negotiated;
     private final Identity identity;
     private final PublishFlow publish;
-    private final boolean disconnects;
+    private final TransientLink session;
+
+    /** The client never meant to wait for acknowledgements. */
+    private final boolean fireAndForget;
 
     /**
      * QoS 2 messages until their PUBREL, which rules out a retransmission. Bounded by the input.
@@ -46,24 +49,20 @@ final class SessionlessStage implements Stage {
             ClientConnection connection,
             Broker broker,
             NegotiatedOptions negotiated,
-            Identity identity) {
+            Identity identity,
+            boolean fireAndForget) {
         this.connection = connection;
         this.broker = broker;
         this.negotiated = negotiated;
         this.identity = identity;
-        this.disconnects = connection.hasPendingDisconnect();
+        this.fireAndForget = fireAndForget;
         // As MQTT 5, because the resends of older clients are ordered by an attachment.
         Client client =
                 new Client(negotiated.clientId(), MqttVersion.V5, identity, 0, 0, null, false);
         ReceiveQuota quota =
                 new ReceiveQuota(broker.limits().receiveMaximum(), false, connection.gate());
-        this.publish =
-                new PublishFlow(
-                        connection,
-                        broker,
-                        client,
-                        new TransientLink(connection, broker, client, negotiated, quota),
-                        quota);
+        this.session = new TransientLink(connection, broker, client, negotiated, quota);
+        this.publish = new PublishFlow(connection, broker, client, session, quota);
     }
 
     void start() {
@@ -90,8 +89,9 @@ final class SessionlessStage implements Stage {
             }
         } else if (packet instanceof Pubrel release) {
             Publish message = unreleased.get(release.packetId());
-            if (message != null && publish(message, packet)) {
+            if (message == null || publish(message, packet)) {
                 unreleased.remove(release.packetId());
+                session.answer(release);
             }
         }
     }
@@ -119,7 +119,7 @@ final class SessionlessStage implements Stage {
         return negotiated.sessionExpirySeconds() > 0
                 && switch (message.qos()) {
                     case AT_MOST_ONCE -> false;
-                    case AT_LEAST_ONCE -> message.retain() && !disconnects;
+                    case AT_LEAST_ONCE -> message.retain() && !fireAndForget;
                     case EXACTLY_ONCE -> true;
                 };
     }

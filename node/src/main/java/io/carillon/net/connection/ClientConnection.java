@@ -275,8 +275,16 @@ public final class ClientConnection implements Watcher.Party {
         return gone != null;
     }
 
+    public boolean hasPendingInput() {
+        return !input.isEmpty();
+    }
+
     public boolean hasPendingPublish() {
         return input.contains(Input.PUBLISH);
+    }
+
+    public boolean hasPendingQos2Publish() {
+        return input.containsQos2Publish();
     }
 
     public boolean hasPendingDisconnect() {

@@ -93,6 +93,14 @@ final class Input {
 
     /** Whether a whole packet of that type is unread. */
     boolean contains(int type) {
+        return contains(0xF0, type << 4);
+    }
+
+    boolean containsQos2Publish() {
+        return contains(0xF6, PUBLISH << 4 | 2 << 1);
+    }
+
+    private boolean contains(int mask, int firstByte) {
         closeView();
         ByteBuf bytes = unread;
         if (bytes == null) {
@@ -100,7 +108,7 @@ final class Input {
         }
         int start = bytes.readerIndex();
         for (int length; (length = packetBytes(bytes, start)) > 0; start += length) {
-            if (bytes.getUnsignedByte(start) >> 4 == type) {
+            if ((bytes.getUnsignedByte(start) & mask) == firstByte) {
                 return true;
             }
         }

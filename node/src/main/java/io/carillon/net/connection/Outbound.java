@@ -46,6 +46,11 @@ public final class Outbound implements TurnWriter {
     /** An alias takes that much itself. */
     private static final int ALIAS_BYTES = 3;
 
+    /** The headers of two TCP segments alone take twice as long at 20 kbit/s. */
+    private static final long NEARBY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final long NOT_MEASURING = Long.MIN_VALUE;
+
     private final ChannelHandlerContext context;
     private final EventLoopDelivery deliveryLoop;
     private final InstantSource clock;
@@ -60,6 +65,11 @@ public final class Outbound implements TurnWriter {
     private @Nullable SendPacer pacer;
 
     private boolean paced;
+
+    /** When CONNACK was written, until the client's next packet. */
+    private long connackNanos = NOT_MEASURING;
+
+    private boolean nearby;
     private int windowKeepAliveSeconds;
 
     /** The channel was seen to take more, and has been given nothing since. */
@@ -115,8 +125,20 @@ public final class Outbound implements TurnWriter {
         }
     }
 
+    /** Takes the client's next packet as its response to CONNACK. */
+    public void measureRoundTrip() {
+        connackNanos = nowNanos();
+    }
+
     /** Sees each packet from the client. */
     void received(Packet packet) {
+        if (connackNanos != NOT_MEASURING) {
+            nearby = nowNanos() - connackNanos <= NEARBY_NANOS;
+            connackNanos = NOT_MEASURING;
+            if (nearby && pacer != null) {
+                pacer.clientIsNearby();
+            }
+        }
         if (pacer != null && (packet instanceof Puback || packet instanceof Pubrec)) {
             pacer.acknowledged();
         }
@@ -162,6 +184,9 @@ public final class Outbound implements TurnWriter {
                             bytesMax,
                             windowKeepAliveSeconds,
                             this::flushLater);
+            if (nearby) {
+                pacer.clientIsNearby();
+            }
         }
         Packet aliased = aliases > 0 && packet instanceof Publish publish ? alias(publish) : packet;
         if (encode(aliased, encoder) == 0) {

@@ -70,6 +70,12 @@ public final class SendPacer extends Timeouts.Entry {
         progressNanos = socket.nowNanos();
     }
 
+    public void clientIsNearby() {
+        if (window != null) {
+            window.clientIsNearby();
+        }
+    }
+
     public void removeWindow() {
         window = null;
     }

@@ -147,6 +147,7 @@ final class ReadinessMonitor {
             return;
         }
         loop.schedule(LOOK_MILLIS, this::look);
+        serving.pauses().tick();
         boolean majority = members.hasMajority();
         String drained = isDrained() ? DRAINED : null;
         boolean turnsAway = !majority || isDrained() && ++drainedLooks > delayedLooks;

@@ -23,6 +23,7 @@ final class ServingGate implements SessionOwner {
 
     private final ClusterSessions sessions;
     private final PublishDispatcher dispatcher;
+    private final PauseDetector pauses;
     private volatile @Nullable Obstacle obstacle =
             new Obstacle(
                     ReasonCode.SERVER_UNAVAILABLE,
@@ -39,9 +40,14 @@ final class ServingGate implements SessionOwner {
      */
     record Obstacle(ReasonCode reason, String cause, boolean brief) {}
 
-    ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher) {
+    ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher, PauseDetector pauses) {
         this.sessions = sessions;
         this.dispatcher = dispatcher;
+        this.pauses = pauses;
+    }
+
+    PauseDetector pauses() {
+        return pauses;
     }
 
     /** Why nobody is let in; null lets them in. */
@@ -148,6 +154,11 @@ final class ServingGate implements SessionOwner {
     @Override
     public @Nullable String fullDisk() {
         return sessions.fullDisk();
+    }
+
+    @Override
+    public long acceptDelayMillis() {
+        return pauses.acceptDelayMillis();
     }
 
     @Override

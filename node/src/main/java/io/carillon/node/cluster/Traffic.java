@@ -89,7 +89,11 @@ record Traffic(
         new PeerTrafficHandler(host.log(), dispatcher, receiver, sessions, retained)
                 .register(host.loop(), host.ends().dispatcher());
         return new Traffic(
-                shards, dispatcher, sessions, new ServingGate(sessions, dispatcher), deliveryGate);
+                shards,
+                dispatcher,
+                sessions,
+                new ServingGate(sessions, dispatcher, new PauseDetector(host.monotonicMillis())),
+                deliveryGate);
     }
 
     /** The node is not there any more; the result is for when it acts on nothing of before. */

@@ -178,7 +178,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
 
     private void probe(Connection connection, NodeId leader, long number) {
         if (!connection.channel().probe(state -> loop.offer(() -> probed(leader, number, state)))) {
-            probed(leader, number, Liveness.WAITING);
+            probed(leader, number, new Liveness.Waiting());
         }
     }
 
@@ -188,7 +188,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                 peers.tell(
                         leader,
                         new SessionMessage.Probed(
-                                number, connection == null ? Liveness.GONE : state));
+                                number, connection == null ? new Liveness.Gone() : state));
         if (!sent && connection != null) {
             links.lose(connection);
         }
@@ -211,7 +211,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
             }
-            case SessionMessage.Probe(long number) -> probed(from, number, Liveness.GONE);
+            case SessionMessage.Probe(long number) -> probed(from, number, new Liveness.Gone());
             case Refused _, ToClient _, SessionMessage.Paused _, Detached _ -> {}
         }
     }

@@ -175,6 +175,12 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
     @Override
     @AnyThread
+    public boolean canRetry() {
+        return connection.channel().canRetry();
+    }
+
+    @Override
+    @AnyThread
     public boolean isOpen() {
         return connection.channel().isOpen();
     }

@@ -55,6 +55,11 @@ public interface SessionOwner {
         return false;
     }
 
+    /** How long a connection that is accepted now may have waited while this node was paused. */
+    default long acceptDelayMillis() {
+        return 0;
+    }
+
     ConsumerLag consumerLag();
 
     /** True while a backlog builds up: publishers whose acknowledgements are slow should pause. */

@@ -12,7 +12,6 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
-import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.outbox.Presence;
@@ -60,7 +59,7 @@ public final class Attachments {
             Sessions sessions,
             SendScheduler scheduler,
             Presence presence,
-            BiConsumer<AttachRequest, Liveness> probed) {
+            BiConsumer<AttachRequest, ProbeVerdict> probed) {
         this.probes = new ConnectProbes(shard, probed);
         this.presence = presence;
         this.shard = shard;
@@ -83,9 +82,9 @@ public final class Attachments {
      * CONNECT, authenticated: takes over, resumes or begins the session of this client id
      * [MQTT-3.1.3-2] [MQTT-3.1.4-4] [MQTT3-3.1.3-2] [MQTT3-3.1.4-3].
      *
-     * @param liveness null unless the connection has been probed
+     * @param verdict null unless the connection has been probed
      */
-    public void attach(AttachRequest request, @Nullable Liveness liveness) {
+    public void attach(AttachRequest request, @Nullable ProbeVerdict verdict) {
         long replaced = barrier.asks(request.clientId(), request.caller());
         if (replaced != 0) {
             sessions.replacedEnded(replaced, true); // it never got a CONNACK
@@ -117,7 +116,7 @@ public final class Attachments {
             return;
         }
         boolean repeated = own != null || client != null && isTransientRetry(client, request);
-        if (!repeated && !mayProceed(client, request, liveness)) {
+        if (!repeated && !mayProceed(client, request, verdict)) {
             return;
         }
         boolean resumed =
@@ -142,13 +141,13 @@ public final class Attachments {
         begin(request, present, durable, stored);
     }
 
-    /** Only a client that still waits takes over. If false, the request is held or closed. */
+    /** An abandoned attempt takes nothing over. If false, the request is held or closed. */
     private boolean mayProceed(
-            @Nullable Client client, AttachRequest request, @Nullable Liveness liveness) {
+            @Nullable Client client, AttachRequest request, @Nullable ProbeVerdict verdict) {
         boolean takesOver = client != null && mayBeConnected(client);
         if (!request.channel().isOpen()
-                || liveness == Liveness.GONE
-                || liveness == Liveness.FINISHED && takesOver) {
+                || verdict == ProbeVerdict.ABANDONED
+                || verdict == ProbeVerdict.NO_TAKEOVER && takesOver) {
             request.channel().close(ReasonCode.SESSION_TAKEN_OVER, ABANDONED);
             return false;
         }
@@ -156,7 +155,7 @@ public final class Attachments {
                 takesOver
                         || probes.holds(request.clientId())
                         || client != null && discardsState(client, request);
-        return liveness != null || !harmful || !probes.hold(request);
+        return verdict != null || !harmful || !probes.hold(request);
     }
 
     /** The devices of a dead node return without a probe. */
@@ -468,6 +467,7 @@ public final class Attachments {
                 dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
         presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
         sessions.disconnected(client, dropWill, end.sessionExpirySeconds(), lazily);
+        probes.detached(clientId);
     }
 
     /**
@@ -506,6 +506,7 @@ public final class Attachments {
 
     private void connect(Client client, ClientChannel channel) {
         client.channel = channel;
+        client.attachedMillis = shard.now();
         shard.connected().add(client);
     }
 

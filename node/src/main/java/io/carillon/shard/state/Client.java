@@ -45,6 +45,10 @@ public final class Client implements Watcher.Party {
     public @Nullable ClientChannel channel;
     public Principal principal = Principal.ANONYMOUS;
     public boolean answered;
+
+    /** When this leader last attached a connection. */
+    public long attachedMillis;
+
     public @Nullable StreamReaders readers;
 
     private @Nullable DropHistory dropHistory;

@@ -1,5 +1,6 @@
 package io.carillon.net.listen.channel;
 
+import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -7,6 +8,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Extends the connect timeout by the time that a connection's bytes take on the {@link
@@ -17,12 +19,13 @@ import java.util.concurrent.TimeUnit;
 public final class TransferAllowance extends ChannelDuplexHandler {
     private static final long SECONDS_MAX = 60;
 
-    private long bytes;
+    private final AtomicLong bytes = new AtomicLong();
 
     /** The whole seconds earned so far, in milliseconds; 0 for a channel without this handler. */
+    @AnyThread
     public static long millis(Channel channel) {
         TransferAllowance allowance = channel.pipeline().get(TransferAllowance.class);
-        long seconds = allowance == null ? 0 : allowance.bytes / SlowestLink.BYTES_PER_SECOND;
+        long seconds = allowance == null ? 0 : allowance.bytes.get() / SlowestLink.BYTES_PER_SECOND;
         return TimeUnit.SECONDS.toMillis(Math.min(SECONDS_MAX, seconds));
     }
 
@@ -49,7 +52,7 @@ public final class TransferAllowance extends ChannelDuplexHandler {
 
     private void count(Object message) {
         if (message instanceof ByteBuf buffer) {
-            bytes += buffer.readableBytes();
+            bytes.addAndGet(buffer.readableBytes());
         }
     }
 }
