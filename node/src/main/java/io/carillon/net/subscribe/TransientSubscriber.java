@@ -22,13 +22,10 @@ import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionState;
-import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicScope;
-import io.carillon.topic.TopicTrie;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,19 +47,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable ReceivePermission permission;
     private final TransientSession session;
     private final PoisonWatch poison;
+    private final GroupMembership groups;
     private @Nullable RetainedFeed retained;
     private @Nullable JobFeed jobs;
     private @Nullable StreamReaders readers;
-    private volatile @Nullable MemberScopes scopes;
+
     private boolean jobWentLast;
     private volatile boolean online = true;
-    private volatile boolean stalled;
-    private volatile boolean crowded;
-    private volatile boolean denied;
-
-    /** It is denied, and has left a message to another member. */
-    private volatile boolean yielding;
-
     private int accountedInFlight;
 
     TransientSubscriber(
@@ -78,6 +69,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         this.rules = broker.access().generation();
         this.filtered = broker.access().filtersDeliveries(identity);
         this.poison = new PoisonWatch(connection, broker, client);
+        this.groups = new GroupMembership(connection, broker, this);
         this.session =
                 new TransientSession(
                         receiveMaximum,
@@ -94,20 +86,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         identity = renewed;
         filtered = true;
         permission().renew(renewed);
-        if (scopes != null) {
-            scopes.refresh();
-        }
+        groups.refreshScopes();
     }
 
     /** Enters a subscription in the trie. */
     void route(Subscription subscription) {
-        boolean changed = false;
-        if (subscription.filter().isShared()) {
-            if (scopes == null) {
-                scopes = new MemberScopes(broker, connection.deliveryLoop().timeouts(), this);
-            }
-            changed = scopes.evaluate(subscription.filter());
-        }
+        boolean changed = subscription.filter().isShared() && groups.join(subscription.filter());
         broker.topics().subscribe(this, subscription);
         if (changed) {
             broker.topics().scopesChanged(this, List.of(subscription));
@@ -116,8 +100,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     @Override
     public TopicScope readable(TopicFilter sharedFilter) {
-        MemberScopes known = scopes;
-        return known == null ? TopicScope.ALL : known.of(sharedFilter);
+        return groups.readable(sharedFilter);
     }
 
     Identity identity() {
@@ -159,9 +142,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     void unsubscribed(String filter) {
-        if (scopes != null) {
-            scopes.remove(filter);
-        }
+        groups.leave(filter);
         if (readers != null) {
             readers.unsubscribe(filter);
         }
@@ -187,67 +168,31 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     @Override
     public boolean stalled() {
-        return stalled;
+        return groups.isStalled();
     }
 
     @Override
     public boolean busy() {
-        return online && stalled && !denied;
+        return online && groups.isBusy();
     }
 
     @Override
     public boolean acceptsHandover() {
-        return !crowded && !yielding;
+        return groups.acceptsHandover();
     }
 
-    private boolean declines(Publication publication, Target target) {
-        if (publication.source() != Publication.Source.HANDOVER
-                || !publication.qos().acknowledged()) {
-            return false;
-        }
-        // A QoS 0 subscription drops what it cannot send at once.
-        if (!target.qos().acknowledged() && connection.out().congested()) {
-            crowded = true;
-            return true;
-        }
-        if (session.waiting() == 0) {
-            return false;
-        }
-        if (!capacity().acceptsHandover(publication.message())) {
-            crowded = true;
-        }
-        return crowded;
-    }
-
-    private QueueCapacity capacity() {
+    QueueCapacity capacity() {
         return new QueueCapacity(
                 session,
                 connection.deliveryLoop().memory().queues(),
                 broker.limits().shareBytes(session.limits()));
     }
 
-    private void updateStalled() {
-        if (crowded && session.waiting() == 0) {
-            crowded = false;
-        }
-        boolean now =
-                denied
-                        || capacity().isLow(stalled)
-                        || broker.features()
-                                .shards()
-                                .shared()
-                                .isBacklogged(session.waiting(), stalled);
-        if (now != stalled) {
-            stalled = now;
-            broker.topics().stalledChanged(this, session.subscriptions());
-        }
-    }
-
     @Override
     public void deliver(Publication publication, Target target) {
         try {
-            if (!online || declines(publication, target)) {
-                passOn(publication.with(null), target.sharedFilter());
+            if (!online || groups.declines(publication, target)) {
+                groups.passOn(publication.with(null), target.sharedFilter());
                 return;
             }
             DropListener.Cause drop =
@@ -258,7 +203,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                             // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
                             publication.retain() && target.retainAsPublished(),
                             target.identifiers(),
-                            share(publication, target.sharedFilter()));
+                            GroupMembership.share(publication, target.sharedFilter()));
             if (publication.retain() && retained != null) {
                 tell(retained, publication.message(), drop);
             }
@@ -368,7 +313,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 "slow consumer: its queue in memory is full with %d messages; use a persistent session"
                         .formatted(session.waiting()));
         if (share != null && broker.topics().hasMembers(share.filter())) {
-            reassign(message, share);
+            groups.reassign(message, share);
         } else {
             dropped(message, qos, DropListener.Cause.QUEUE_FULL);
         }
@@ -463,7 +408,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         int inFlight = session.inFlight();
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
         accountedInFlight = inFlight;
-        updateStalled();
+        groups.updateStalled();
     }
 
     /** How the session stands, and what that message would meet. */
@@ -521,66 +466,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         Share share = delivery.share();
         if (share != null
                 && cause == DropListener.Cause.NOT_ALLOWED
-                && yields(share, delivery.message().topic())) {
+                && groups.yields(share, delivery.message().topic())) {
             connection.count(NetCount.SHARED_REASSIGNED);
-            reassign(delivery.message(), share);
+            groups.reassign(delivery.message(), share);
         } else {
             dropped(delivery.message(), delivery.qos(), cause);
         }
-    }
-
-    /** Makes the group avoid this member for a denied topic; true if another one can take it. */
-    private boolean yields(Share share, Topic topic) {
-        TopicTrie trie = broker.topics();
-        if (scopes != null) {
-            scopes.refresh();
-        }
-        // Only QoS 1 and 2 can wait in the holding queue.
-        boolean waits = share.publishedQos().acknowledged();
-        if (trie.picksByTopic()
-                && !(subscribed(share.filter().text())
-                        && readable(share.filter()).includes(topic))) {
-            boolean taken = trie.hasTaker(share.filter(), topic);
-            if (waits || !taken) {
-                return taken;
-            }
-        }
-        skipForAWhile();
-        boolean taken =
-                waits
-                        ? trie.hasReadyOrBusyMember(share.filter(), topic)
-                        : trie.hasReadyMember(share.filter(), topic);
-        yielding |= taken;
-        return taken;
-    }
-
-    private void skipForAWhile() {
-        if (!denied) {
-            denied = true;
-            updateStalled();
-            var _ =
-                    connection
-                            .deliveryLoop()
-                            .loop()
-                            .schedule(
-                                    () -> {
-                                        denied = false;
-                                        yielding = false;
-                                        updateStalled();
-                                    },
-                                    SharedSettings.DENIED_MILLIS,
-                                    TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void reassign(Message message, Share share) {
-        passOn(
-                new Publication(
-                        message,
-                        share.publishedQos(),
-                        share.publishedRetain(),
-                        share.publisherId()),
-                share.filter());
     }
 
     void dropped(Message message, QoS qos, DropListener.Cause cause) {
@@ -599,9 +490,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** The connection is closed: others get what came through shared subscriptions. */
     void ended() {
         online = false;
-        if (scopes != null) {
-            scopes.stop();
-        }
+        groups.stop();
         if (readers != null) {
             readers.close();
         }
@@ -611,39 +500,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         for (Delivery delivery : session.leave()) {
             Share share = delivery.share();
             if (share != null) {
-                reassign(delivery.message(), share);
+                groups.reassign(delivery.message(), share);
             }
         }
         account();
-    }
-
-    /** Another member gets what came through a shared subscription. */
-    private void passOn(Publication publication, @Nullable TopicFilter sharedFilter) {
-        if (sharedFilter != null) {
-            broker.router()
-                    .redispatch(
-                            publication,
-                            sharedFilter,
-                            clientId,
-                            outcome -> {
-                                if (outcome.needsRetry()) {
-                                    connection
-                                            .deliveryLoop()
-                                            .post(
-                                                    () ->
-                                                            dropped(
-                                                                    publication.message(),
-                                                                    publication.qos(),
-                                                                    DropListener.Cause.QUEUE_FULL));
-                                }
-                            });
-        }
-    }
-
-    private static @Nullable Share share(Publication publication, @Nullable TopicFilter filter) {
-        return filter == null
-                ? null
-                : new Share(
-                        filter, publication.qos(), publication.retain(), publication.publisherId());
     }
 }
