@@ -39,10 +39,10 @@ final class LinkRate {
         }
     }
 
-    /** Until it is measured, a link carries as much per round trip as the slowest one. */
+    /** Until it is measured, a link with half the round trip is presumed four times as fast. */
     long millisFor(long bytes, long roundTripMillis) {
-        double guess =
-                SLOWEST_BYTES_PER_MILLI * SLOWEST_ROUND_TRIP_MILLIS / Math.max(1, roundTripMillis);
+        double closeness = (double) SLOWEST_ROUND_TRIP_MILLIS / Math.max(1, roundTripMillis);
+        double guess = SLOWEST_BYTES_PER_MILLI * closeness * closeness;
         double rate = bytes < SAMPLE_BYTES_MIN ? 0 : sampleBytes == 0 ? guess : bytesPerMilli;
         return (long) (bytes / Math.max(SLOWEST_BYTES_PER_MILLI, rate));
     }

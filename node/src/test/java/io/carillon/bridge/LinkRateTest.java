@@ -9,7 +9,7 @@ final class LinkRateTest {
 
     @Test
     void theFirstGuessFollowsTheRoundTrip() {
-        assertEquals(1_000, rate.millisFor(48_000, 10));
+        assertEquals(12_500, rate.millisFor(48_000, 500));
         assertEquals(200_000, rate.millisFor(48_000, 5_000));
     }
 

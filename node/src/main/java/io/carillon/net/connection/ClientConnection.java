@@ -306,6 +306,7 @@ public final class ClientConnection implements Watcher.Party {
         }
         int count = bytes.readableBytes();
         bytesIn += count;
+        out.bytesReceived();
         deliveryLoop.counts().add(NetCount.BYTES_RECEIVED, count);
         input.add(bytes, context.alloc());
         process();

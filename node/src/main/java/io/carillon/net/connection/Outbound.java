@@ -66,9 +66,10 @@ public final class Outbound implements TurnWriter {
 
     private boolean paced;
 
-    /** When CONNACK was written, until the client's next packet. */
+    /** When CONNACK was sent, until the client's next packet. */
     private long connackNanos = NOT_MEASURING;
 
+    private boolean connackUnsent;
     private boolean nearby;
     private int windowKeepAliveSeconds;
 
@@ -127,13 +128,20 @@ public final class Outbound implements TurnWriter {
 
     /** Takes the client's next packet as its response to CONNACK. */
     public void measureRoundTrip() {
-        connackNanos = nowNanos();
+        connackUnsent = true;
+    }
+
+    /** Before decoding, whose time is not the client's. */
+    void bytesReceived() {
+        if (connackNanos != NOT_MEASURING) {
+            nearby = nowNanos() - connackNanos <= NEARBY_NANOS;
+        }
     }
 
     /** Sees each packet from the client. */
     void received(Packet packet) {
+        connackUnsent = false;
         if (connackNanos != NOT_MEASURING) {
-            nearby = nowNanos() - connackNanos <= NEARBY_NANOS;
             connackNanos = NOT_MEASURING;
             if (nearby && pacer != null) {
                 pacer.clientIsNearby();
@@ -377,6 +385,10 @@ public final class Outbound implements TurnWriter {
             pacer.send(full);
         } else {
             var _ = context.writeAndFlush(full, context.voidPromise());
+        }
+        if (connackUnsent) {
+            connackUnsent = false;
+            connackNanos = nowNanos();
         }
     }
 

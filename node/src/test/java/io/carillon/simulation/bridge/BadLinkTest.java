@@ -95,7 +95,7 @@ final class BadLinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "300, true"})
+    @CsvSource({"75, false", "300, true"})
     void aLargeMessageDoesNotHideADeadLink(int latency, boolean measured) {
         sites.edge.set("bridges.b.keepAlive", "5s");
         sites.link.shape(latency, 125_000);
