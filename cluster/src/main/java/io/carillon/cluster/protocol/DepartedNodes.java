@@ -4,7 +4,9 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.membership.MembersListener;
 import io.carillon.cluster.membership.Peer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -29,7 +31,7 @@ public final class DepartedNodes implements MembersListener {
 
     private final Map<NodeId, Farewell> open = new HashMap<>();
 
-    private record Farewell(Peer peer, Runnable then) {}
+    private record Farewell(Peer peer, List<Runnable> then) {}
 
     /**
      * Nobody has left.
@@ -62,8 +64,10 @@ public final class DepartedNodes implements MembersListener {
     @Override
     public void left(Peer peer) {
         there.remove(peer.node());
-        Runnable then = gone.apply(peer.node());
-        end(open.get(peer.node()));
+        // A node that leaves again may still hold the lease with which it left before.
+        Farewell former = open.get(peer.node());
+        List<Runnable> then = new ArrayList<>(former == null ? List.of() : former.then());
+        then.add(gone.apply(peer.node()));
         Farewell farewell = new Farewell(peer, then);
         open.put(peer.node(), farewell);
         isDeserted.accept(peer, deserted -> answered(farewell, deserted));
@@ -100,6 +104,6 @@ public final class DepartedNodes implements MembersListener {
         if (!left.equals(there.get(farewell.peer().node()))) {
             incarnations.left(left);
         }
-        farewell.then().run();
+        farewell.then().forEach(Runnable::run);
     }
 }

@@ -79,6 +79,14 @@ class DepartedNodesTest {
     }
 
     @Test
+    void leavingAgainDoesNotEndTheWait() {
+        leaves();
+        leaves();
+        leaseIsOver();
+        assertEquals(List.of("over", "over"), seen);
+    }
+
+    @Test
     void whoseProcessHasEndedIsNot() {
         leaves();
         run(() -> asked.getFirst().accept(true));
