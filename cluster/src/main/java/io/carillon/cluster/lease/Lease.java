@@ -50,6 +50,7 @@ public final class Lease implements HeartbeatPayload, Executor {
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
     private final List<Runnable> outlasting = new ArrayList<>();
+    private final List<Runnable> fencing = new ArrayList<>();
 
     /** The shortest terms in the view: a promise lasts only as long as its giver is configured. */
     private LeaseTerms relied;
@@ -154,6 +155,14 @@ public final class Lease implements HeartbeatPayload, Executor {
                     outlasting.add(task);
                     settle();
                 });
+    }
+
+    /** Runs a task once no node that this incarnation has never met can hold a lease. */
+    public void outlastUnknown(Runnable task) {
+        loop.assertInside();
+        look();
+        fencing.add(task);
+        settle();
     }
 
     /** Those of the view that have not agreed within the term, for people. */
@@ -284,11 +293,10 @@ public final class Lease implements HeartbeatPayload, Executor {
         lastHeartbeats.put(peer, new Heartbeat(incarnation, now));
         discord.said(peer, word, view, now);
         promises.pass(now);
-        // What an earlier start of this node has promised is not known.
-        boolean mayOwe = now - startMillis < inheritedMillis && !view.isWhole() && !isFirstStart();
+
         if (word != view.word()
                 || !view.has(peer, incarnation)
-                || mayOwe
+                || mayOwe(now)
                 || promises.exclude(peer, incarnation, view, now)
                 || !standing.isLevel(peer)) {
             return false;
@@ -358,6 +366,9 @@ public final class Lease implements HeartbeatPayload, Executor {
         }
         if (untilMillis(relied.answerMillis()) > now) {
             runAll(outlasting);
+            if (!mayOwe(now)) {
+                runAll(fencing);
+            }
             if (resumed) {
                 runAll(waiting);
             }
@@ -394,6 +405,11 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private long endMillis(@Nullable Long saidMillis, long termMillis) {
         return saidMillis == null ? ENDED : saidMillis + termMillis - relied.marginMillis();
+    }
+
+    /** The promises of this node's earlier incarnation are unknown. */
+    private boolean mayOwe(long now) {
+        return now - startMillis < inheritedMillis && !view.isWhole() && !isFirstStart();
     }
 
     private boolean isFirstStart() {

@@ -377,6 +377,22 @@ class LeaseTest {
     }
 
     @Test
+    void aRestartedNodeOutlastsTheLeaseOfOneThatItHasNotMet() {
+        holdAll();
+        LeaseNode again = new LeaseNode("c", 2);
+        again.counts(b);
+        b.counts(again);
+        List<Boolean> heldThen = new ArrayList<>();
+        again.run(() -> again.lease.outlastUnknown(() -> heldThen.add(a.lease.isHeld())));
+        for (int millis = 0; millis < 6_000; millis += 250) {
+            again.beat(b);
+            pass(250);
+            again.passes(250);
+        }
+        assertEquals(List.of(false), heldThen);
+    }
+
+    @Test
     void whereNobodyIsMissingNothingCanHaveBeenPromisedToAnother() {
         LeaseNode again = new LeaseNode("c", 2);
         again.counts(a, b);

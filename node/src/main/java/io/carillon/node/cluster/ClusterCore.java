@@ -38,6 +38,7 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.Space;
 import io.carillon.topic.DeliveryLoops;
 import io.netty.util.concurrent.Ticker;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,10 @@ public final class ClusterCore {
     private final OtherNodes admin;
     private final TrafficSender peers;
     private final ClusterMetrics figures;
+
+    /** By shard, the task of the latest reattach round. */
+    private final Map<Integer, Runnable> reattaching = new HashMap<>();
+
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<String> expelled = new CompletableFuture<>();
 
@@ -365,16 +370,31 @@ public final class ClusterCore {
         return met == null ? CompletableFuture.completedFuture(null) : met.leave();
     }
 
-    /** Who has left may have clients as long as it may go on: it is waited for, too. */
+    /**
+     * Nodes that have left, or that this one has never met, serve clients until their lease ends.
+     */
     private void awaitReattach(int shard, Runnable then) {
-        Set<NodeId> others = new HashSet<>(ends.sender().others());
         ClusterProtocols met = protocols;
-        if (met != null) {
-            others.addAll(met.departed());
+        Set<NodeId> asked = new HashSet<>(ends.sender().others());
+        if (met == null) {
+            traffic().sessions().awaitReattach(shard, asked, _ -> false, then);
+            return;
         }
+        asked.addAll(met.departed());
+        Runnable askNewcomers =
+                () -> {
+                    if (asked.containsAll(ends.sender().others())
+                            && asked.containsAll(met.departed())) {
+                        then.run();
+                    } else if (Objects.equals(reattaching.get(shard), then)) {
+                        awaitReattach(shard, then);
+                    }
+                };
+        reattaching.put(shard, then);
         traffic()
                 .sessions()
-                .awaitReattach(shard, others, node -> met != null && met.isFenced(node), then);
+                .awaitReattach(
+                        shard, asked, met::isFenced, () -> met.outlastAllBut(asked, askNewcomers));
     }
 
     private PublishGate publishGate() {

@@ -372,6 +372,15 @@ final class ClusterProtocols {
         return departed.open();
     }
 
+    /** Runs the task once no node besides this one and the given peers can be serving clients. */
+    void outlastAllBut(Set<NodeId> peers, Runnable task) {
+        if (peers.size() + 1 >= members().size()) {
+            task.run();
+        } else {
+            leasing.lease().outlastUnknown(task);
+        }
+    }
+
     /** True for a member that cannot be serving clients, such as one that is still starting. */
     boolean isFenced(NodeId node) {
         Lease lease = leasing.lease();
