@@ -246,6 +246,7 @@ public final class OutboxSender {
             effects.dropped(next, DropListener.Cause.EXPIRED);
             unreserve(next.seq());
             queue.leave(next.seq(), next.bytes(), QueueExit.EXPIRED, effects); // [MQTT-3.3.2-5]
+            dropped();
             return;
         }
         queue.sent(next.seq());

@@ -218,8 +218,9 @@ class OutboxTest {
         assertEquals(List.of("publish t=sent q1 #1"), bench.attach(1));
         bench.detach();
         bench.nowMillis += 10;
-        assertEquals(
-                List.of("publish t=sent q1 #1 dup", "publish t=lasting q1 #3"), bench.attach(10));
+        assertEquals(List.of("publish t=sent q1 #1 dup"), bench.attach(10));
+        // Only after the commit: a crash would otherwise send the expired message behind this one.
+        assertEquals(List.of("publish t=lasting q1 #3"), bench.pump());
     }
 
     @Test
