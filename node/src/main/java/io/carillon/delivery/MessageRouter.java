@@ -1,11 +1,13 @@
 package io.carillon.delivery;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Match;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Hands publications to all that match, as connections use it. Never blocks. */
@@ -19,6 +21,13 @@ public interface MessageRouter {
      */
     @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt);
+
+    /**
+     * Whether a subscription matches. For a route template, that takes a request to another node.
+     */
+    default CompletableFuture<Boolean> hasSubscriber(Topic topic, Match match) {
+        return CompletableFuture.completedFuture(!match.isEmpty());
+    }
 
     /** True while too many messages wait to be routed: publishers should pause. */
     default boolean congested() {

@@ -1,5 +1,6 @@
 package io.carillon.delivery;
 
+import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.session.PublishOutcome;
@@ -8,13 +9,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Counts the answers that a publisher's acknowledgement still waits for: one share for each shard
- * that must store the message. The worst outcome of all shares is what the publisher is told. Any
- * thread.
+ * that must store the message. The publisher gets the worst outcome of all shares, and {@code
+ * NO_SUBSCRIBERS} only if all report that. Any thread.
  */
 public final class PublishReceipt implements Receipt {
     private final Receipt whole;
     private final AtomicInteger shares = new AtomicInteger(1);
     private volatile PublishOutcome outcome = STORED;
+
+    // Written before a share closes, and read after the last one has.
+    private boolean anyUnmatched;
+    private boolean anyMatched;
 
     public PublishReceipt(Receipt whole) {
         this.whole = whole;
@@ -26,6 +31,11 @@ public final class PublishReceipt implements Receipt {
         return this;
     }
 
+    /** The message has a receiver, whatever the shares report. Call before {@link #seal}. */
+    public void matched() {
+        anyMatched = true;
+    }
+
     /** All shares are open. */
     public void seal() {
         close();
@@ -33,6 +43,11 @@ public final class PublishReceipt implements Receipt {
 
     @Override
     public void done(PublishOutcome shareOutcome) {
+        if (shareOutcome == NO_SUBSCRIBERS) {
+            anyUnmatched = true;
+        } else {
+            anyMatched = true;
+        }
         if (!shareOutcome.isSuccess()) {
             fail(shareOutcome);
         }
@@ -65,7 +80,7 @@ public final class PublishReceipt implements Receipt {
 
     private void close() {
         if (shares.decrementAndGet() == 0) {
-            whole.done(outcome);
+            whole.done(anyUnmatched && !anyMatched ? NO_SUBSCRIBERS : outcome);
         }
     }
 }

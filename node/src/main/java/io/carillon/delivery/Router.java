@@ -25,6 +25,7 @@ import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
+import io.carillon.topic.Addressee;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
@@ -33,6 +34,7 @@ import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +193,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private @Nullable PublishOutcome publishRetained(
             Publication publication, SharedSelection selection, @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        shardDelivery.retain(publication, whole);
+        retain(publication, whole);
         Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
         PublishOutcome outcome = deliver(publication, match, selection, share);
@@ -202,6 +204,31 @@ public final class Router implements MessageRouter, ShardRouter {
             whole.seal();
         }
         return null;
+    }
+
+    private void retain(Publication publication, @Nullable PublishReceipt whole) {
+        shardDelivery.retain(publication, whole);
+        trie.retainedInFlight(publication.message().topic());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasSubscriber(Topic topic, Match match) {
+        if (match.hasKnownSubscriber()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        List<CompletableFuture<Boolean>> asked = new ArrayList<>();
+        for (LoopTargets each : match.deliveryLoops()) {
+            each.targets()
+                    .forEach(
+                            target ->
+                                    asked.add(
+                                            shardDelivery.isSubscribed(
+                                                    (Addressee) target.subscriber(), topic)));
+        }
+        return asked.stream()
+                .reduce(
+                        CompletableFuture.completedFuture(false),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
     private @Nullable PublishOutcome deliver(
@@ -230,6 +257,7 @@ public final class Router implements MessageRouter, ShardRouter {
                     members,
                     chosen,
                     streams,
+                    match.hasKnownSubscriber() || !selection.isEmpty(),
                     receipt);
             return null;
         }
@@ -288,8 +316,9 @@ public final class Router implements MessageRouter, ShardRouter {
                     certificateOf(publication, certificate), SharedSelection.NONE, whole.share());
         }
         if (publication.retain()) {
-            shardDelivery.retain(publication, whole);
+            retain(publication, whole);
         }
+        whole.matched();
         LoopTargets[] shards =
                 Arrays.stream(trie.match(topic).deliveryLoops())
                         .filter(each -> shardDelivery.isShard(each.deliveryLoop()))
@@ -329,7 +358,7 @@ public final class Router implements MessageRouter, ShardRouter {
         if (chosen.isEmpty()) {
             receipt.done(STORED);
         } else {
-            deliver(publication, NO_LOOPS, List.of(), chosen, List.of(), receipt);
+            deliver(publication, NO_LOOPS, List.of(), chosen, List.of(), true, receipt);
         }
     }
 
@@ -351,7 +380,7 @@ public final class Router implements MessageRouter, ShardRouter {
         } else if (deliverAtEventLoop(publication, member)) {
             receipt.done(STORED);
         } else {
-            deliver(publication, NO_LOOPS, List.of(member), List.of(), List.of(), receipt);
+            deliver(publication, NO_LOOPS, List.of(member), List.of(), List.of(), true, receipt);
         }
     }
 
@@ -411,10 +440,14 @@ public final class Router implements MessageRouter, ShardRouter {
             List<Target> members,
             List<SharedSelection.One> chosen,
             List<StreamSpec> streams,
+            boolean matched,
             @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
         shardDelivery.deliver(publication, deliveryLoops, members, chosen, streams, whole);
         if (whole != null) {
+            if (matched) {
+                whole.matched();
+            }
             whole.seal();
         }
     }

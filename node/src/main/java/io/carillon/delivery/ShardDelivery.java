@@ -8,6 +8,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.stream.StreamSpec;
+import io.carillon.topic.Addressee;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -41,6 +42,11 @@ public interface ShardDelivery {
     /** See {@link io.carillon.shard.api.ShardRouter#obstacle}. */
     default @Nullable PublishOutcome obstacle(TopicTrie trie, Topic topic, boolean retain) {
         return null;
+    }
+
+    /** False if the client that a route template names is known not to match. */
+    default CompletableFuture<Boolean> isSubscribed(Addressee client, Topic topic) {
+        return CompletableFuture.completedFuture(true);
     }
 
     /** The shard or node of a shared subscription's member. */

@@ -56,6 +56,8 @@ public enum Capability {
     /** A leader asks a connection's node whether the client still waits for its CONNACK. */
     CONNECT_PROBES(FeatureLevel.V4),
     SHARED_TICKET_KEYS(FeatureLevel.V4),
+    /** One route stands for all filters that differ only in their client's ID. */
+    ROUTE_TEMPLATES(FeatureLevel.V4),
     /** Subscriptions store what their client could read, and shared routes announce it. */
     READ_SCOPES(FeatureLevel.V4),
     /** Streams that begin in any shard, and work queues and sinks that gain partitions. */

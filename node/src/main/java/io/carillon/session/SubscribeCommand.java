@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.Subscription;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,4 +42,14 @@ public record SubscribeCommand(int packetId, List<Item> items, boolean keepsExis
 
     /** The filter is refused; the session isn't touched by it. */
     public record Refused(ReasonCode reason) implements Item {}
+
+    public List<String> grantedFilters() {
+        List<String> filters = new ArrayList<>(items.size());
+        for (Item item : items) {
+            if (item instanceof Granted granted) {
+                filters.add(granted.subscription().filter().text());
+            }
+        }
+        return filters;
+    }
 }

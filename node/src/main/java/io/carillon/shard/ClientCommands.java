@@ -135,7 +135,12 @@ final class ClientCommands {
         }
         effects.flush();
 
-        shard.routeAnnouncer().await(shard.number(), () -> onLoop(subscribed::arrive));
+        shard.routeAnnouncer()
+                .awaitFilters(
+                        shard.number(),
+                        client.id,
+                        command.grantedFilters(),
+                        () -> onLoop(subscribed::arrive));
         shard.journal().whenDurable(subscribed::arrive);
     }
 

@@ -70,13 +70,17 @@ final class LeaderImports {
         } else {
             retaining.retain(
                     publication,
-                    reason -> {
-                        if (reason == NOT_LEADER) {
-                            done.completeExceptionally(new NotLeader(shard.number()));
-                        } else {
-                            done.complete(outcome(reason));
-                        }
-                    });
+                    shard.routeAnnouncer()
+                            .onceVisible(
+                                    publication.message(),
+                                    reason -> {
+                                        if (reason == NOT_LEADER) {
+                                            done.completeExceptionally(
+                                                    new NotLeader(shard.number()));
+                                        } else {
+                                            done.complete(outcome(reason));
+                                        }
+                                    }));
         }
     }
 

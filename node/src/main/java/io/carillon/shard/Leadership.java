@@ -2,6 +2,7 @@ package io.carillon.shard;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.cluster.NodeId;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.DurableSession;
 import io.carillon.session.NotSent;
@@ -13,6 +14,7 @@ import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.api.Whereabouts;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.DeferredSessions;
@@ -40,7 +42,9 @@ import io.carillon.shard.stream.ShardStreams;
 import io.carillon.shard.work.WorkQueues;
 import io.carillon.storage.StorageException;
 import io.carillon.stream.client.StreamClient;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,6 +85,9 @@ final class Leadership {
     private final WorkQueues workQueues;
     private final DelayedMessages delayed;
     private final ShardStreams streams;
+
+    /** The nodes that have announced their connections. The barrier skips those without a lease. */
+    private final Set<NodeId> audited = new HashSet<>();
 
     private @Nullable Iterator<Client> unloading;
 
@@ -307,10 +314,32 @@ final class Leadership {
     }
 
     /** Runs the task once it is decided which of the connections that were announced are in. */
-    void confirm(Runnable then) {
+    void confirm(NodeId node, Runnable then) {
         if (journal.leads() && !journal.isPaused()) {
+            audited.add(node);
             reattachBarrier.whenOver(then);
         }
+    }
+
+    /** See {@link Shards#locate}. */
+    Whereabouts locate(String clientId, Set<NodeId> members) {
+        if (!journal.isOpen() || journal.isPaused() || !reattachBarrier.isOver()) {
+            return Whereabouts.Plain.UNKNOWN;
+        }
+        Client client = context.clients().get(clientId);
+        if (client == null || client.channel == null) {
+            return recovery.areAllAnnounced() && audited.containsAll(members)
+                    ? Whereabouts.Plain.ABSENT
+                    : Whereabouts.Plain.UNKNOWN;
+        }
+        if (!client.answered) {
+            return Whereabouts.Plain.UNKNOWN; // its predecessor may still be open
+        }
+        if (client.session != null) {
+            return Whereabouts.Plain.ABSENT;
+        }
+        NodeId node = client.channel.node();
+        return node == null ? Whereabouts.Plain.HERE : new Whereabouts.At(node);
     }
 
     private void admit(AttachRequest request) {

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
@@ -110,14 +111,18 @@ final class PublishIntake {
 
     /** Matches a message here, or sends it back if an earlier one of its stream is missing. */
     void receive(ShardMessage message, @Nullable Receipt sender) {
-        Receipt receipt = sender;
+        Receipt receipt =
+                sender != null && message.purpose() instanceof Purpose.Retaining
+                        ? shard.routeAnnouncer()
+                                .onceVisible(message.publication().message(), sender)
+                        : sender;
         ShardMessage.Order order = message.order();
-        if (order != null && sender != null) {
+        if (order != null && receipt != null) {
             if (sequenceCheck.take(order) == SequenceCheck.Place.BEHIND_A_GAP) {
-                sender.done(NOT_LEADER);
+                receipt.done(NOT_LEADER);
                 return;
             }
-            receipt = sequenceCheck.watched(order, sender);
+            receipt = sequenceCheck.watched(order, receipt);
         }
         Publication publication = message.publication();
         Arrival arrival = new Arrival(publication, message.purpose(), targets(message), receipt);
@@ -126,7 +131,9 @@ final class PublishIntake {
                 && stalePublishFilter.isStale(publication)) {
             arrival.respond(StalePublishFilter.SUPERSEDED);
         } else if (matching && arrival.targets.size() == 0) {
-            arrival.respond(STORED);
+            // A sender that routes by a template does not know. A repeat may have had a subscriber.
+            boolean repeat = publication.sequence() != null && publication.sequence().repeat();
+            arrival.respond(repeat || shard.trie().templates().isEmpty() ? STORED : NO_SUBSCRIBERS);
         } else {
             admit(arrival);
         }

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.cluster.NodeId;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
@@ -28,6 +29,7 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.api.Whereabouts;
 import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.retained.RetainedLocator;
 import io.carillon.shard.state.SessionQuota;
@@ -42,6 +44,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -310,8 +313,20 @@ public final class Shards implements SessionOwner, RetainedSource {
      * announced to it before are in, and the others were told to close. Never, if it is not led
      * here, or stops being so.
      */
-    public void confirm(int number, Runnable then) {
-        shards[number].postWhenLoaded(leader -> leader.confirm(then), () -> {});
+    public void confirm(int number, NodeId node, Runnable then) {
+        shards[number].postWhenLoaded(leader -> leader.confirm(node, then), () -> {});
+    }
+
+    /**
+     * The node of a client's clean session. It is absent only if all members have reported theirs.
+     */
+    public CompletableFuture<Whereabouts> locate(String clientId, Set<NodeId> members) {
+        CompletableFuture<Whereabouts> found = new CompletableFuture<>();
+        of(clientId)
+                .post(
+                        leader -> found.complete(leader.locate(clientId, members)),
+                        () -> found.complete(Whereabouts.Plain.UNKNOWN));
+        return found;
     }
 
     @Override

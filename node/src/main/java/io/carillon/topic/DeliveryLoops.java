@@ -66,6 +66,23 @@ public record DeliveryLoops(int eventLoops, int shards) {
         };
     }
 
+    /** Whether a match has the client's clean session on this node. */
+    public boolean hasTransient(LoopTargets[] match, String clientId) {
+        for (LoopTargets each : match) {
+            if (each.deliveryLoop() >= eventLoops) {
+                continue;
+            }
+            for (Target[] chunk : each.targets().chunks()) {
+                for (Target target : chunk) {
+                    if (target.subscriber().clientId().equals(clientId)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
     /** The party of a shard's durable subscribers. */
     public static int partyOf(int shard) {
         return 1 + shard;

@@ -33,6 +33,14 @@ public interface FilterListener {
     /** The first subscription of the party with this filter, which is not shared, has come. */
     void first(int party, TopicFilter filter);
 
+    /** The same, with its subscriber. */
+    default void first(int party, TopicFilter filter, String clientId) {
+        first(party, filter);
+    }
+
+    /** Another transient subscriber has this filter, which is not shared. */
+    default void joined(TopicFilter filter) {}
+
     /** The last subscription of the party with this filter, which is not shared, has gone. */
     void last(int party, TopicFilter filter);
 

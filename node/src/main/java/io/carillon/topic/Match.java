@@ -33,6 +33,20 @@ public final class Match {
         return deliveryLoops.length == 0 && groups.length == 0;
     }
 
+    /** False if it is empty, or has only {@link Addressee}s. */
+    public boolean hasKnownSubscriber() {
+        for (LoopTargets each : deliveryLoops) {
+            for (Target[] chunk : each.targets().chunks()) {
+                for (Target target : chunk) {
+                    if (!(target.subscriber() instanceof Addressee)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return groups.length > 0;
+    }
+
     /** One entry per delivery loop with targets, in no order; never to be written to. */
     public LoopTargets[] deliveryLoops() {
         return deliveryLoops;
@@ -121,7 +135,7 @@ public final class Match {
                 groups.length == 0
                         && deliveryLoops.length == 1
                         && deliveryLoops[0].targets().size() == 1;
-        return sole ? anyOf(deliveryLoops[0].targets()) : null;
+        return sole ? deliveryLoops[0].targets().any() : null;
     }
 
     /** This and that, with one merged target for a subscriber that is in both. */
@@ -157,15 +171,6 @@ public final class Match {
             }
         }
         return -1;
-    }
-
-    private static @Nullable Target anyOf(Targets targets) {
-        for (Target[] chunk : targets.chunks()) {
-            if (chunk.length > 0) {
-                return chunk[0];
-            }
-        }
-        return null;
     }
 
     private static <T> T[] added(T[] array, T element) {

@@ -49,6 +49,16 @@ public final class Targets {
         return size;
     }
 
+    /** One of the targets, of which there must be some. */
+    public Target any() {
+        for (Target[] chunk : chunks()) {
+            if (chunk.length > 0) {
+                return chunk[0];
+            }
+        }
+        throw new IllegalStateException("no targets");
+    }
+
     /** All targets in arrays of any length, zero included; never to be written to. */
     public Target[][] chunks() {
         Target[][] known = chunks;

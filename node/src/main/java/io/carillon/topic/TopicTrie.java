@@ -8,6 +8,7 @@ import io.carillon.topic.Walk.Found;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class TopicTrie {
     private final MatchVersions stamps;
     private final AtomicLong version;
     private final boolean hasPeers;
+    private final @Nullable UnconfirmedChanges unconfirmed;
 
     /** The trie of a node that is alone. */
     public TopicTrie() {
@@ -46,6 +48,7 @@ public final class TopicTrie {
         this.stamps = writer.stamps;
         this.version = writer.version;
         this.hasPeers = hasPeers;
+        this.unconfirmed = hasPeers ? new UnconfirmedChanges() : null;
     }
 
     /**
@@ -55,10 +58,16 @@ public final class TopicTrie {
      * instead.
      */
     public Match match(Topic topic) {
-        return match(topic, true);
+        Match match = match(topic, true);
+        // Read last: a template is added before the routes that it replaces are removed.
+        List<TemplateRoute> templates = writer.templates;
+        for (int i = 0; i < templates.size(); i++) {
+            match = templates.get(i).addTo(match, topic);
+        }
+        return match;
     }
 
-    /** The same without the {@link #summary}. */
+    /** The same without the {@link #summary} and the {@link #templates()}. */
     public Match matchLoaded(Topic topic) {
         return match(topic, false);
     }
@@ -83,6 +92,28 @@ public final class TopicTrie {
 
     private static Match union(@Nullable Found found, Match summarized) {
         return found == null ? summarized : Walk.union(found).union(summarized);
+    }
+
+    public List<TemplateRoute> templates() {
+        return writer.templates;
+    }
+
+    public void templates(List<TemplateRoute> all) {
+        synchronized (writing) {
+            writer.templates(all);
+        }
+    }
+
+    /** Only on a node with peers. */
+    public UnconfirmedChanges unconfirmed() {
+        return Objects.requireNonNull(unconfirmed);
+    }
+
+    /** See {@link UnconfirmedChanges#addRetained}. */
+    public void retainedInFlight(Topic topic) {
+        if (unconfirmed != null) {
+            unconfirmed.addRetained(topic);
+        }
     }
 
     public RouteSummary summary() {

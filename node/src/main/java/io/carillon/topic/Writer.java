@@ -17,6 +17,7 @@ final class Writer {
     final MatchVersions stamps = new MatchVersions();
     final AtomicLong version = new AtomicLong();
     final RouteSummary summary = new RouteSummary();
+    volatile List<TemplateRoute> templates = List.of();
     volatile BooleanSupplier announcesScopes = () -> false;
 
     /** Null on a node that is alone: nobody listens, and nobody stands in. */
@@ -148,6 +149,11 @@ final class Writer {
         }
     }
 
+    void templates(List<TemplateRoute> all) {
+        templates = List.copyOf(all);
+        changed(new byte[] {'#'});
+    }
+
     /** A durable member of a group has connected or disconnected. */
     void onlineChanged(Subscriber subscriber, String name, byte[] pattern) {
         Node node = tree.find(pattern);
@@ -190,7 +196,9 @@ final class Writer {
             return replaced;
         }
         if (firstOfParty || takeUnannounced(party, filter)) {
-            listener.first(party, filter);
+            listener.first(party, filter, target.subscriber().clientId());
+        } else if (party == DeliveryLoops.TRANSIENTS && replaced == null) {
+            listener.joined(filter);
         }
         reportPartitions(node, target.subscriber(), filter, before);
         return replaced;

@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ public final class Announcer {
     private final Map<NodeId, Follower> followers = new LinkedHashMap<>();
     private final BitSet unwrittenPages = new BitSet(SharedPages.PAGES);
 
+    private final Map<String, Change.Add> covering = new LinkedHashMap<>();
     private Epoch epoch;
 
     /** Counts changes, above the versions that confirm none. */
@@ -73,11 +75,51 @@ public final class Announcer {
         }
     }
 
+    /**
+     * Announces one of a few strings that stand for many others. A repair applies changes in any
+     * order, so it tells the peer's listener of these first. Needs feature level 4.
+     */
+    public void announceCovering(String string) {
+        announce(string, Attributes.NONE);
+        covering.put(string, new Change.Add(string, Attributes.NONE));
+    }
+
+    /** Withdraws the strings without attributes that pass the test, in slices. */
+    public void withdrawIf(Predicate<String> test) {
+        here.loop().assertInside();
+        here.scans()
+                .add(
+                        table.size(),
+                        range -> {
+                            if (resigned) {
+                                return false;
+                            }
+                            for (Change.Add each : table.wants(range)) {
+                                if (each.attributes().isEmpty() && test.test(each.string())) {
+                                    withdraw(each.string());
+                                }
+                            }
+                            return true;
+                        },
+                        () -> {});
+    }
+
+    /** Whether every active peer still has what earlier barriers confirmed. */
+    public boolean arePeersLevel() {
+        for (Map.Entry<NodeId, Follower> each : followers.entrySet()) {
+            if (!each.getValue().isLevel() && !here.isInactive(each.getKey())) {
+                return false;
+            }
+        }
+        return speaks();
+    }
+
     /** The owner doesn't want the string any more; nothing if it didn't, or after a resignation. */
     public void withdraw(String string) {
         here.loop().assertInside();
         long hash = here.hash().of(string);
         if (!resigned && table.remove(hash, string)) {
+            covering.remove(string);
             changed(hash, new Change.Remove(string));
         }
     }
@@ -225,7 +267,12 @@ public final class Announcer {
     void answer(NodeId peer, Ask ask) {
         if (speaks() && ask.sourceEpoch().epoch().equals(epoch)) {
             flush(); // the answer is as of a version, and all up to that version is on its way
-            here.send(peer, Answers.answer(ask, table, version));
+            if (covering.isEmpty()
+                    || here.send(
+                            peer,
+                            new Message.Covering(sourceEpoch(), List.copyOf(covering.values())))) {
+                here.send(peer, Answers.answer(ask, table, version));
+            }
         }
     }
 

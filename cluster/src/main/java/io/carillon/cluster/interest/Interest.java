@@ -289,6 +289,8 @@ public final class Interest implements AutoCloseable {
                     remoteSources.changed(from, changes);
                 }
             }
+            case Message.Covering(var of, var wants) ->
+                    wants.forEach(each -> here.listener().covering(of.source(), each.string()));
             case Applied applied -> localSources.applied(from, applied);
             case Ask ask -> localSources.asked(from, ask);
             case Answer answer -> remoteSources.answered(from, answer);

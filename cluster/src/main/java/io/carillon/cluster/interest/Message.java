@@ -19,6 +19,9 @@ sealed interface Message {
     /** Changes of one owner, each of which is a version, from {@code first} on. */
     record Changes(SourceEpoch sourceEpoch, long first, List<Change> changes) implements Message {}
 
+    /** Precedes each {@link Answer}; see {@link Announcer#announceCovering}. */
+    record Covering(SourceEpoch sourceEpoch, List<Change.Add> wants) implements Message {}
+
     /** Up to which versions the sender has applied everything. */
     record Applied(List<Position> positions) implements Message {}
 

@@ -25,6 +25,7 @@ final class MessageCodec {
     private static final int SPLIT = 7;
     private static final int SHARED_PAGE = 8;
     private static final int COMPRESSED_PAGE = 9;
+    private static final int COVERING = 10;
 
     private MessageCodec() {}
 
@@ -42,6 +43,11 @@ final class MessageCodec {
                 head(out, CHANGES, m.sourceEpoch(), m.first());
                 out.putNumber(m.changes().size());
                 m.changes().forEach(each -> Fields.change(out, each));
+            }
+            case Message.Covering m -> {
+                out.putByte(COVERING);
+                Fields.sourceEpoch(out, m.sourceEpoch());
+                Fields.wants(out, m.wants());
             }
             case Applied m -> {
                 out.putByte(APPLIED);
@@ -99,6 +105,7 @@ final class MessageCodec {
                                     Fields.count(in),
                                     Fields.list(
                                             in, Fields.CHANGE_BYTES_MIN, () -> Fields.change(in)));
+                    case COVERING -> new Message.Covering(Fields.sourceEpoch(in), Fields.wants(in));
                     case APPLIED ->
                             new Applied(
                                     Fields.list(

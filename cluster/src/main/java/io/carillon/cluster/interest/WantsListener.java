@@ -30,4 +30,7 @@ public interface WantsListener {
      * @param string null unless the announcer has named it
      */
     default void release(InterestSource source, long handle, @Nullable String string) {}
+
+    /** A repair is about to remove strings that this one covers, and may add it only later. */
+    default void covering(InterestSource source, String string) {}
 }

@@ -65,8 +65,16 @@ public final class PeerMessageType {
     /** A request that exchanges the secrets of TLS session tickets. From feature level 4 on. */
     public static final byte TICKET_SECRETS = 22;
 
+    /** A request: where are these clients connected? From feature level 4 on. */
+    public static final byte LOCATE = 26;
+
+    /**
+     * A request to promise that a route template has no retained message. From feature level 4 on.
+     */
+    public static final byte RETAINED_VACANCY = 27;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 23;
+    static final int COUNT = 28;
 
     private PeerMessageType() {}
 }

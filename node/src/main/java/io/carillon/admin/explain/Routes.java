@@ -1,13 +1,12 @@
 package io.carillon.admin.explain;
 
 import io.carillon.api.between.MessagePath;
+import io.carillon.topic.Addressee;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Subscriber;
-import io.carillon.topic.Targets;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -23,23 +22,25 @@ public record Routes(DeliveryLoops deliveryLoops, Function<Subscriber, String> n
         Set<String> nodes = new TreeSet<>();
         Set<Integer> shards = new TreeSet<>();
         for (LoopTargets deliveryLoop : match.deliveryLoops()) {
-            add(
-                    anyOf(deliveryLoop.targets()),
-                    nodes,
-                    shards); // all of a delivery loop are in one place
+            if (deliveryLoop.deliveryLoop() == Addressee.UNLOCATED) {
+                deliveryLoop
+                        .targets()
+                        .forEach(
+                                target ->
+                                        ((Addressee) target.subscriber())
+                                                .nodes()
+                                                .forEach(each -> add(each, nodes, shards)));
+            } else {
+                add(
+                        deliveryLoop.targets().any().subscriber(),
+                        nodes,
+                        shards); // all are in one place
+            }
         }
         for (SharedGroup group : match.groups()) {
             group.forEach(target -> add(target.subscriber(), nodes, shards));
         }
         path.addAllToNodes(nodes).addAllToShards(shards);
-    }
-
-    private static Subscriber anyOf(Targets targets) {
-        return Arrays.stream(targets.chunks())
-                .flatMap(Arrays::stream)
-                .findFirst()
-                .orElseThrow()
-                .subscriber();
     }
 
     private void add(Subscriber subscriber, Set<String> nodes, Set<Integer> shards) {

@@ -45,7 +45,7 @@ record BatchPublishing(Publishing publishing, @Nullable Identity user) {
         try {
             Publishing.Pending pending = publishing.start(request(message), user);
             return pending.outcome()
-                    .thenApply(outcome -> result(outcome, pending.matched()))
+                    .thenCombine(pending.matched(), this::result)
                     .completeOnTimeout(TIMED_OUT, TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (Refused e) {
             return CompletableFuture.completedFuture(failure(e));

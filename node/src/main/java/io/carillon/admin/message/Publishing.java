@@ -70,16 +70,18 @@ public final class Publishing {
     PublishResponse publish(PublishRequest request, @Nullable Identity user) throws Refused {
         Pending pending = start(request, user);
         check(Await.answer(pending.outcome()));
-        return PublishResponse.newBuilder().setMatched(pending.matched()).build();
+        return PublishResponse.newBuilder().setMatched(Await.answer(pending.matched())).build();
     }
 
     /** A message that has been routed but may not be stored yet. */
-    record Pending(boolean matched, CompletableFuture<PublishOutcome> outcome) {}
+    record Pending(CompletableFuture<Boolean> matched, CompletableFuture<PublishOutcome> outcome) {}
 
     /** Validates and routes a message without waiting for the disk. */
     Pending start(PublishRequest request, @Nullable Identity user) throws Refused {
         Publication publication = admit(user, message(request), qos(request), request.getRetain());
-        Match match = trie.match(admission.delays().finalTopic(publication.message().topic()));
+        Topic topic = admission.delays().finalTopic(publication.message().topic());
+        Match match = trie.match(topic);
+        CompletableFuture<Boolean> matched = router.hasSubscriber(topic, match);
         CompletableFuture<PublishOutcome> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
         PublishOutcome outcome =
@@ -88,7 +90,7 @@ public final class Publishing {
         if (outcome != null || !awaited) {
             stored.complete(outcome == null ? STORED : outcome);
         }
-        return new Pending(!match.isEmpty(), stored);
+        return new Pending(matched, stored);
     }
 
     private Publication admit(@Nullable Identity user, Message message, QoS qos, boolean retain)

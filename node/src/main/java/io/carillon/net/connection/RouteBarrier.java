@@ -1,6 +1,7 @@
 package io.carillon.net.connection;
 
 import io.carillon.loop.AnyThread;
+import java.util.List;
 
 /**
  * Tells when other nodes know of new subscriptions, and what they published before is retained:
@@ -17,4 +18,9 @@ public interface RouteBarrier {
      * to now, or the time for that is over. On any thread, perhaps before the call returns.
      */
     void await(Runnable task);
+
+    /** The same, but skips the wait if no unconfirmed change concerns these filters. */
+    default void awaitFilters(String clientId, List<String> filters, Runnable task) {
+        await(task);
+    }
 }

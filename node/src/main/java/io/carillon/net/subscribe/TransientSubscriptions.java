@@ -86,15 +86,19 @@ final class TransientSubscriptions {
                         subscribed(suback, wantRetained);
                         readers.confirm();
                     };
-            readers.whenStarted(() -> whenRouted(confirm));
+            readers.whenStarted(() -> whenRouted(command, confirm));
             readers.resume();
         } else {
-            whenRouted(() -> subscribed(suback, wantRetained));
+            whenRouted(command, () -> subscribed(suback, wantRetained));
         }
     }
 
-    private void whenRouted(Runnable task) {
-        broker.routes().await(() -> connection.run(task));
+    private void whenRouted(SubscribeCommand command, Runnable task) {
+        broker.routes()
+                .awaitFilters(
+                        subscriber.clientId(),
+                        command.grantedFilters(),
+                        () -> connection.run(task));
     }
 
     private ReasonCode subscribe(

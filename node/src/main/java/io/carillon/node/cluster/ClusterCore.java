@@ -18,6 +18,7 @@ import io.carillon.cluster.scaling.Scaling;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.node.cluster.leaders.Leaderships;
 import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.node.cluster.messaging.AdminProtocol;
@@ -25,10 +26,12 @@ import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.RetainedProtocol;
 import io.carillon.node.cluster.messaging.TicketProtocol;
 import io.carillon.node.cluster.messaging.TrafficSender;
+import io.carillon.node.cluster.messaging.VacancyProtocol;
 import io.carillon.peers.publish.DeduplicatingLoop;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RemoteRetained;
+import io.carillon.peers.retained.VacancyPromises;
 import io.carillon.peers.route.Routes;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
@@ -88,6 +91,8 @@ public final class ClusterCore {
 
     private volatile @Nullable PublishGate publishGate;
 
+    private @Nullable RetainedSource retained;
+
     // From join on.
     private volatile @Nullable ClusterProtocols protocols;
 
@@ -109,7 +114,8 @@ public final class ClusterCore {
                         deliveryLoops,
                         loop,
                         incarnations::has,
-                        this::awaitReattach);
+                        this::awaitReattach,
+                        () -> host.features().allows(Capability.ROUTE_TEMPLATES));
         incarnations.joined(settings.source());
         this.figures = new ClusterMetrics(host);
         this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.sender());
@@ -124,7 +130,14 @@ public final class ClusterCore {
     }
 
     /** Retained messages, wherever their shards are led. */
-    public RetainedSource retained(Supplier<Shards> all) {
+    public synchronized RetainedSource retained(Supplier<Shards> all) {
+        if (retained == null) {
+            retained = newRetainedSource(all); // once, as it keeps this node's promises
+        }
+        return retained;
+    }
+
+    private RetainedSource newRetainedSource(Supplier<Shards> all) {
         RetainedSource reader =
                 new RemoteRetained(
                         loop,
@@ -132,7 +145,14 @@ public final class ClusterCore {
                         peers,
                         leaderships.leaderTable(),
                         shard -> traffic().dispatcher().isShardUnavailable(shard));
-        return new RetainedProtocol(host, leaderships.leaderTable(), all, reader);
+        VacancyPromises promises = new VacancyPromises(loop, host.monotonicMillis(), all);
+        routes.gateRetainedBy(promises::whenVisible);
+        return new VacancyProtocol(
+                host,
+                leaderships.leaderTable(),
+                routes.trie(),
+                promises,
+                new RetainedProtocol(host, leaderships.leaderTable(), all, reader));
     }
 
     /** The delivery loops, each of which lets an exactly-once message through once. Any thread. */

@@ -309,7 +309,17 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public RouteBarrier routes() {
-        return core.routes()::await;
+        return new RouteBarrier() {
+            @Override
+            public void await(Runnable task) {
+                core.routes().await(task);
+            }
+
+            @Override
+            public void awaitFilters(String clientId, List<String> filters, Runnable task) {
+                core.routes().awaitFilters(clientId, filters, task);
+            }
+        };
     }
 
     @Override

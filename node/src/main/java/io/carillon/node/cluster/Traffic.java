@@ -7,6 +7,7 @@ import io.carillon.loop.Loop;
 import io.carillon.node.cluster.leaders.LeaderTable;
 import io.carillon.node.cluster.lease.DeliveryGate;
 import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.LocateProtocol;
 import io.carillon.peers.Peers;
 import io.carillon.peers.publish.LocalSharedMembers;
 import io.carillon.peers.publish.PeerPublishReceiver;
@@ -61,6 +62,7 @@ record Traffic(
                         publisher,
                         starts,
                         members,
+                        new LocateProtocol(host, leaders, shards, routes.trie(), deliveryLoops),
                         new PublishDispatcher.Settings(
                                 settings.congestedBytes(),
                                 settings.waitingBytesMax(),

@@ -1,5 +1,6 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
@@ -107,6 +108,7 @@ public final class PeerPublishReceiver {
         Publication publication = publishing.publication();
         if (publication.retain()) {
             retaining.accept(from);
+            trie.retainedInFlight(publication.message().topic());
         }
         for (Part part : publishing.parts()) {
             Receipt share = share(part.shard(), parts, elsewhere);
@@ -153,11 +155,14 @@ public final class PeerPublishReceiver {
     private void deliver(Publication publication, Purpose purpose, Receipt share) {
         switch (purpose) {
             case Purpose.Matching _ -> {
-                boolean late = stalePublishFilter.isStale(publication);
-                if (!late) {
-                    deliver(publication);
+                if (stalePublishFilter.isStale(publication)) {
+                    share.done(StalePublishFilter.SUPERSEDED);
+                } else {
+                    share.done(
+                            deliver(publication) || trie.templates().isEmpty()
+                                    ? STORED
+                                    : NO_SUBSCRIBERS);
                 }
-                share.done(late ? StalePublishFilter.SUPERSEDED : STORED);
             }
             case Purpose.Member member -> members.deliver(publication, member, share);
             case Purpose.Retaining _, Purpose.Delaying _, Purpose.Appending _ ->
@@ -165,12 +170,16 @@ public final class PeerPublishReceiver {
         }
     }
 
-    private void deliver(Publication publication) {
+    /** False if no clean session matches. */
+    private boolean deliver(Publication publication) {
+        boolean matched = false;
         for (LoopTargets each : match(publication.message().topic()).deliveryLoops()) {
             if (deliveryLoops.kind(each.deliveryLoop()) == DeliveryLoops.Kind.EVENT_LOOP) {
                 eventLoops.get(each.deliveryLoop()).deliver(publication, each.targets(), null);
+                matched = true;
             }
         }
+        return matched;
     }
 
     /** The messages of one topic often come in a row. */

@@ -35,7 +35,7 @@ final class PendingRetained implements InFlightWork {
     private int waiting;
 
     /** Counts a message until it is answered; to be called before it is matched. */
-    Receipt count(Receipt receipt) {
+    Counted count(Receipt receipt) {
         return new Counted(open(), receipt);
     }
 
@@ -44,16 +44,22 @@ final class PendingRetained implements InFlightWork {
         private final Span span;
         private final Receipt receipt;
         private boolean released;
+        private Runnable onRelease = () -> {};
 
         private Counted(Span span, Receipt receipt) {
             this.span = span;
             this.receipt = receipt;
         }
 
+        void onRelease(Runnable task) {
+            onRelease = task;
+        }
+
         /** SUBACKs no longer wait for the message. */
         void release() {
             if (!released) {
                 released = true;
+                onRelease.run();
                 answered(span);
             }
         }

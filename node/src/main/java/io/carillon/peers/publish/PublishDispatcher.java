@@ -34,12 +34,12 @@ import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.stream.StreamSpec;
+import io.carillon.topic.Addressee;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
-import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
 import java.util.HashMap;
 import java.util.List;
@@ -70,6 +70,8 @@ public final class PublishDispatcher implements ShardDelivery {
     private final Settings settings;
     private final DeliveryBudget budget;
     private final DeliverySender sender;
+    private final Locator locator;
+    private final LocatingQueue locating;
     private final PendingRetained retained = new PendingRetained();
     private final LongAdder dropped = new LongAdder();
 
@@ -97,6 +99,7 @@ public final class PublishDispatcher implements ShardDelivery {
             Supplier<ShardRouter> publisher,
             Starts starts,
             LocalSharedMembers localMembers,
+            Locator locator,
             Settings settings) {
         this.loop = loop;
         this.deliveryLoops = deliveryLoops;
@@ -104,6 +107,8 @@ public final class PublishDispatcher implements ShardDelivery {
         this.starts = starts;
         this.localMembers = localMembers;
         this.settings = settings;
+        this.locator = locator;
+        this.locating = new LocatingQueue(loop, deliveryLoops, locator, this::sendLocated);
         this.budget = new DeliveryBudget(settings.congestedBytes(), settings.bytesMax());
         this.sender =
                 new DeliverySender(
@@ -112,7 +117,7 @@ public final class PublishDispatcher implements ShardDelivery {
 
     /** Whether publishers need backpressure. Any thread. */
     public boolean congested() {
-        return budget.congested();
+        return budget.congested() || locating.bytes() > settings.congestedBytes();
     }
 
     /** Whether the backlog is large for the current throughput. Any thread. */
@@ -143,7 +148,7 @@ public final class PublishDispatcher implements ShardDelivery {
 
     /** Bytes of unacknowledged deliveries. Any thread. */
     public long unansweredBytes() {
-        return budget.total();
+        return budget.total() + locating.bytes();
     }
 
     /** QoS 0 messages that found no leader of their shard. Any thread. */
@@ -175,9 +180,13 @@ public final class PublishDispatcher implements ShardDelivery {
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
         // Awaited at QoS 0 too, or a replay could read the old value and the subscriber keep it.
-        Receipt whole = retained.count(receipt == null ? UNREPORTED : receipt.share());
+        PendingRetained.Counted whole =
+                retained.count(receipt == null ? UNREPORTED : receipt.share());
         loop.execute(
-                () -> dispatchOne(publication, retainingStream(publication), RETAINING, whole));
+                () -> {
+                    whole.onRelease(locating.storing(publication));
+                    dispatchOne(publication, retainingStream(publication), RETAINING, whole);
+                });
     }
 
     @Override
@@ -284,9 +293,11 @@ public final class PublishDispatcher implements ShardDelivery {
                                 && shards.features().allows(Capability.SHARED_COPY_ACCOUNTING)
                         ? new PendingDelivery.Copies()
                         : null;
+        boolean blocked = locating.blocks(publication);
+        locating.add(publication, match, blocked, parts);
         for (LoopTargets each : match) {
             DeliveryStream stream = matchStream(publication, each, match);
-            if (stream != null) {
+            if (stream != null && (!blocked || isShard(each.deliveryLoop()))) {
                 submit(
                         new PendingDelivery(publication, stream, MATCHING, shareOf(parts))
                                 .sharing(copies));
@@ -319,13 +330,23 @@ public final class PublishDispatcher implements ShardDelivery {
         }
     }
 
+    private void sendLocated(Publication publication, NodeId node, @Nullable Receipt share) {
+        submit(publication, sender.streams().toNode(node), MATCHING, share);
+        sender.flush();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isSubscribed(Addressee client, Topic topic) {
+        return locator.isSubscribed(client, topic);
+    }
+
     private void reject(Receipt whole) {
         whole.notSent();
         whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
     }
 
     private boolean isOverBudget() {
-        return budget.total() > settings.bytesMax();
+        return unansweredBytes() > settings.bytesMax();
     }
 
     /**
@@ -431,7 +452,10 @@ public final class PublishDispatcher implements ShardDelivery {
                         ? null
                         : toShard(shard);
             }
-            case PEER -> sender.streams().toNode(nodeOf(targets.targets()));
+            case PEER ->
+                    targets.targets().any().subscriber() instanceof PeerNode peer
+                            ? sender.streams().toNode(peer.node())
+                            : null;
         };
     }
 
@@ -485,15 +509,6 @@ public final class PublishDispatcher implements ShardDelivery {
             }
         }
         return false;
-    }
-
-    private static NodeId nodeOf(Targets targets) {
-        for (Target[] chunk : targets.chunks()) {
-            for (Target target : chunk) {
-                return ((PeerNode) target.subscriber()).node();
-            }
-        }
-        throw new IllegalArgumentException("a delivery loop without targets");
     }
 
     private static String filterOf(Target member) {

@@ -10,6 +10,7 @@ import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.RemoteSubscribers;
 import io.carillon.topic.RouteSummary;
+import io.carillon.topic.RouteTemplate;
 import io.carillon.topic.SummaryPage;
 import io.carillon.topic.TopicTrie;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ final class Incoming implements WantsListener {
     private final TopicTrie trie;
     private final RemoteShard[] shards;
     private final PeerNodes peers;
+    private final Templates templates;
     private boolean warnedOfShards;
 
     /** The routes that want only some partitions; each has a proxy of its own. */
@@ -38,7 +40,8 @@ final class Incoming implements WantsListener {
 
     private record ShardRoute(int shard, String filter) {}
 
-    Incoming(DeliveryLoops deliveryLoops, TopicTrie trie) {
+    Incoming(DeliveryLoops deliveryLoops, TopicTrie trie, Templates templates) {
+        this.templates = templates;
         this.deliveryLoops = deliveryLoops;
         this.trie = trie;
         this.shards = new RemoteShard[deliveryLoops.shards()];
@@ -93,6 +96,14 @@ final class Incoming implements WantsListener {
         count(remote, -1);
     }
 
+    @Override
+    public void covering(InterestSource source, String string) {
+        RouteTemplate template = TemplateCodec.decode(string);
+        if (template != null) {
+            templates.keep(template, source instanceof InterestSource.OfShard);
+        }
+    }
+
     /** Null for a shard that this node does not have. */
     private @Nullable RemoteSubscribers proxyOf(InterestSource source) {
         return switch (source) {
@@ -127,6 +138,11 @@ final class Incoming implements WantsListener {
     }
 
     private int apply(RemoteSubscribers remote, Change change) {
+        RouteTemplate template = TemplateCodec.decode(change.string());
+        if (template != null) {
+            int by = change instanceof Change.Add ? 1 : -1;
+            return templates.announced(remote, template, by > 0) ? by : 0;
+        }
         if (remote instanceof RemoteShard shard && SummaryPage.isPage(change.string())) {
             trie.summarize(
                     deliveryLoops.shardLoop(shard.shard()),

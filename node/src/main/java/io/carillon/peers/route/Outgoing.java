@@ -1,6 +1,5 @@
 package io.carillon.peers.route;
 
-import io.carillon.cluster.interest.Announcer;
 import io.carillon.cluster.interest.Attributes;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
@@ -8,6 +7,7 @@ import io.carillon.topic.FilterListener;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.Readership;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,25 +18,47 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outgoing implements FilterListener {
     private final Mailbox mailbox;
-    private final @Nullable Announcer[] announcers;
+    private final @Nullable PartyRoutes[] parties;
 
     Outgoing(DeliveryLoops deliveryLoops, Mailbox mailbox) {
         this.mailbox = mailbox;
-        this.announcers = new @Nullable Announcer[deliveryLoops.parties()];
+        this.parties = new @Nullable PartyRoutes[deliveryLoops.parties()];
     }
 
-    @Nullable Announcer announcer(int party) {
-        return announcers[party];
+    @Nullable PartyRoutes party(int party) {
+        return parties[party];
     }
 
-    void announcer(int party, @Nullable Announcer announcer) {
-        announcers[party] = announcer;
+    void party(int party, @Nullable PartyRoutes routes) {
+        parties[party] = routes;
+    }
+
+    void sweep() {
+        for (int party = 0; party < parties.length; party++) {
+            with(party, PartyRoutes::sweep);
+        }
+    }
+
+    void compactShards() {
+        for (int party = DeliveryLoops.partyOf(0); party < parties.length; party++) {
+            with(party, PartyRoutes::compact);
+        }
     }
 
     @Override
     public void first(int party, TopicFilter filter) {
         String text = filter.text();
         mailbox.add(() -> announce(party, text, Attributes.NONE));
+    }
+
+    @Override
+    public void first(int party, TopicFilter filter, String clientId) {
+        mailbox.add(() -> with(party, routes -> routes.first(filter.text(), clientId)));
+    }
+
+    @Override
+    public void joined(TopicFilter filter) {
+        mailbox.add(() -> with(DeliveryLoops.TRANSIENTS, routes -> routes.joined(filter.text())));
     }
 
     @Override
@@ -83,16 +105,17 @@ final class Outgoing implements FilterListener {
     }
 
     private void announce(int party, String filter, Attributes attributes) {
-        Announcer announcer = announcers[party];
-        if (announcer != null) {
-            announcer.announce(filter, attributes);
-        }
+        with(party, routes -> routes.announce(filter, attributes));
     }
 
     private void withdraw(int party, String filter) {
-        Announcer announcer = announcers[party];
-        if (announcer != null) {
-            announcer.withdraw(filter);
+        with(party, routes -> routes.withdraw(filter));
+    }
+
+    private void with(int party, Consumer<PartyRoutes> action) {
+        PartyRoutes routes = parties[party];
+        if (routes != null) {
+            action.accept(routes);
         }
     }
 }

@@ -14,6 +14,7 @@ import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.TopicTrie;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -39,6 +41,11 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class Routes implements RouteAnnouncer {
+    private static final long SWEEP_MILLIS = 5_000;
+
+    /** In place of a party: marks the clients whose SUBACK waits for a barrier. */
+    private static final int WAITING_CLIENTS = -1;
+
     private final NodeId self;
     private final DeliveryLoops deliveryLoops;
     private final Loop loop;
@@ -47,6 +54,7 @@ public final class Routes implements RouteAnnouncer {
     private final Mailbox mailbox;
     private final Outgoing outgoing;
     private final TopicTrie trie;
+    private final Templates templates;
 
     /** By shard that is still loading: barriers, which can begin only when it announces. */
     private final Map<Integer, List<Runnable>> earlyBarriers = new HashMap<>();
@@ -54,6 +62,7 @@ public final class Routes implements RouteAnnouncer {
     private @Nullable Interest interest;
     private volatile LongSupplier leaseTermMillis = FailureTimeout.DEFAULT::millis;
     private Executor answers = Runnable::run;
+    private volatile BiConsumer<Topic, Runnable> retainedGate = (_, task) -> task.run();
 
     /**
      * Routes that gather what they are to tell until {@link #start}.
@@ -68,7 +77,8 @@ public final class Routes implements RouteAnnouncer {
             DeliveryLoops deliveryLoops,
             Loop loop,
             LongPredicate presence,
-            BiConsumer<Integer, Runnable> rollCall) {
+            BiConsumer<Integer, Runnable> rollCall,
+            BooleanSupplier allowsTemplates) {
         this.self = self;
         this.deliveryLoops = deliveryLoops;
         this.loop = loop;
@@ -77,6 +87,12 @@ public final class Routes implements RouteAnnouncer {
         this.mailbox = new Mailbox(loop);
         this.outgoing = new Outgoing(deliveryLoops, mailbox);
         this.trie = new TopicTrie(deliveryLoops, outgoing);
+        this.templates =
+                new Templates(
+                        deliveryLoops,
+                        allowsTemplates,
+                        trie::templates,
+                        () -> loop.execute(outgoing::compactShards));
     }
 
     /** The trie of this node. */
@@ -127,7 +143,7 @@ public final class Routes implements RouteAnnouncer {
                         loop,
                         streams,
                         pages,
-                        new Incoming(deliveryLoops, trie),
+                        new Incoming(deliveryLoops, trie, templates),
                         prior,
                         settings,
                         owedMillis,
@@ -135,10 +151,31 @@ public final class Routes implements RouteAnnouncer {
         interest = sharing;
         answers = answering;
         Announcer own = sharing.speakFor(new InterestSource.OfNode(self), start);
-        outgoing.announcer(DeliveryLoops.TRANSIENTS, own);
+        speakFor(DeliveryLoops.TRANSIENTS, own);
         own.begin();
         mailbox.open();
+        loop.schedule(SWEEP_MILLIS, this::sweep);
         return sharing;
+    }
+
+    private void speakFor(int party, Announcer announcer) {
+        outgoing.party(party, new PartyRoutes(party, announcer, templates, trie.unconfirmed()));
+    }
+
+    private void sweep() {
+        loop.schedule(SWEEP_MILLIS, this::sweep);
+        outgoing.sweep();
+        templates.sweep(firstUnknownShard() < 0 && interest().isCaughtUp());
+    }
+
+    /** Sets what implements {@link #whenRetainedVisible}. */
+    public void gateRetainedBy(BiConsumer<Topic, Runnable> gate) {
+        retainedGate = gate;
+    }
+
+    @Override
+    public void whenRetainedVisible(Topic topic, Runnable task) {
+        retainedGate.accept(topic, task);
     }
 
     /**
@@ -180,12 +217,45 @@ public final class Routes implements RouteAnnouncer {
      * over. On the cluster loop.
      */
     public void await(Runnable task) {
-        mailbox.add(() -> reached(task));
+        mailbox.add(() -> reached(party(DeliveryLoops.TRANSIENTS), task));
     }
 
     @Override
     public void await(int shard, Runnable task) {
         mailbox.add(() -> barrier(shard, task));
+    }
+
+    /** Like {@link #await(Runnable)}, but only if these filters depend on an unconfirmed change. */
+    public void awaitFilters(String clientId, List<String> filters, Runnable task) {
+        mailbox.add(
+                () -> {
+                    PartyRoutes routes = party(DeliveryLoops.TRANSIENTS);
+                    if (!skipBarrier(routes, clientId, filters, task)) {
+                        reached(routes, task);
+                    }
+                });
+    }
+
+    @Override
+    public void awaitFilters(int shard, String clientId, List<String> filters, Runnable task) {
+        mailbox.add(
+                () -> {
+                    if (!skipBarrier(
+                            party(DeliveryLoops.partyOf(shard)), clientId, filters, task)) {
+                        barrier(shard, task);
+                    }
+                });
+    }
+
+    private boolean skipBarrier(
+            PartyRoutes routes, String clientId, List<String> filters, Runnable task) {
+        if (routes.areConfirmed(filters)
+                && !trie.unconfirmed().contains(WAITING_CLIENTS, clientId)) {
+            respond(routes, task);
+            return true;
+        }
+        trie.unconfirmed().add(WAITING_CLIENTS, clientId); // its next SUBACK must not overtake
+        return false;
     }
 
     private void barrier(int shard, Runnable task) {
@@ -194,13 +264,7 @@ public final class Routes implements RouteAnnouncer {
             early.add(task);
             return;
         }
-        Announcer announcer = announcer(shard);
-        reached(
-                () -> {
-                    if (announcer.speaks()) {
-                        task.run();
-                    }
-                });
+        reached(party(DeliveryLoops.partyOf(shard)), task);
     }
 
     @Override
@@ -218,8 +282,25 @@ public final class Routes implements RouteAnnouncer {
         return new FailureTimeout(leaseTermMillis.getAsLong());
     }
 
-    private void reached(Runnable task) {
-        interest().reachedPeers().thenRun(() -> answers.execute(task));
+    private void reached(PartyRoutes routes, Runnable task) {
+        long barrier = trie.unconfirmed().beginBarrier();
+        interest()
+                .reachedPeers()
+                .thenRun(
+                        () -> {
+                            trie.unconfirmed().completeBarrier(barrier);
+                            routes.barrierCompleted();
+                            respond(routes, task);
+                        });
+    }
+
+    private void respond(PartyRoutes routes, Runnable task) {
+        answers.execute(
+                () -> {
+                    if (routes.announcer().speaks()) {
+                        task.run();
+                    }
+                });
     }
 
     @Override
@@ -228,7 +309,7 @@ public final class Routes implements RouteAnnouncer {
         int party = DeliveryLoops.partyOf(shard);
         mailbox.add(
                 () -> {
-                    outgoing.announcer(party, interest().speakFor(source, epoch));
+                    speakFor(party, interest().speakFor(source, epoch));
                     earlyBarriers.put(shard, new ArrayList<>());
                 });
     }
@@ -249,12 +330,16 @@ public final class Routes implements RouteAnnouncer {
                 () -> {
                     earlyBarriers.remove(shard);
                     announcer(shard).resign(then);
-                    outgoing.announcer(DeliveryLoops.partyOf(shard), null);
+                    outgoing.party(DeliveryLoops.partyOf(shard), null);
                 });
     }
 
     private Announcer announcer(int shard) {
-        return Objects.requireNonNull(outgoing.announcer(DeliveryLoops.partyOf(shard)));
+        return party(DeliveryLoops.partyOf(shard)).announcer();
+    }
+
+    private PartyRoutes party(int party) {
+        return Objects.requireNonNull(outgoing.party(party));
     }
 
     private Interest interest() {

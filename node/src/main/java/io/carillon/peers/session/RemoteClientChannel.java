@@ -72,7 +72,9 @@ final class RemoteClientChannel implements ClientChannel {
         this.caller = caller;
     }
 
-    NodeId node() {
+    @Override
+    @AnyThread
+    public NodeId node() {
         return node;
     }
 
@@ -82,12 +84,6 @@ final class RemoteClientChannel implements ClientChannel {
 
     String clientId() {
         return clientId;
-    }
-
-    @Override
-    @AnyThread
-    public boolean isRemote() {
-        return true;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.carillon.shard.api;
 
+import io.carillon.cluster.NodeId;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection, as its shard sees it. The shard calls on its loop; the connection carries the calls
@@ -54,7 +56,12 @@ public interface ClientChannel {
 
     /** True if the connection is on another node than the shard. */
     default boolean isRemote() {
-        return false;
+        return node() != null;
+    }
+
+    /** The connection's node; null if it is the shard's. */
+    default @Nullable NodeId node() {
+        return null;
     }
 
     /** True if this is a remote connection that attached with that {@code caller}. Any thread. */

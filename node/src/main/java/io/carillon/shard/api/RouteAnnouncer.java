@@ -3,6 +3,9 @@ package io.carillon.shard.api;
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.FailureTimeout;
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Topic;
+import java.util.List;
 
 /**
  * Tells other nodes what the durable sessions of shards want, as the topic trie hears it, while
@@ -61,6 +64,29 @@ public interface RouteAnnouncer {
      * it wants.
      */
     void await(int shard, Runnable task);
+
+    /** Like {@link #await}, but skips the wait if no unconfirmed change concerns these filters. */
+    default void awaitFilters(int shard, String clientId, List<String> filters, Runnable task) {
+        await(shard, task);
+    }
+
+    /** Runs the task, on any thread, once no node would skip the look-up of this stored topic. */
+    default void whenRetainedVisible(Topic topic, Runnable task) {
+        task.run();
+    }
+
+    /** A receipt for a retained message that waits for {@link #whenRetainedVisible}. */
+    default Receipt onceVisible(Message retained, Receipt receipt) {
+        return retained.payload().length == 0
+                ? receipt
+                : outcome -> {
+                    if (outcome.isSuccess()) {
+                        whenRetainedVisible(retained.topic(), () -> receipt.done(outcome));
+                    } else {
+                        receipt.done(outcome);
+                    }
+                };
+    }
 
     /**
      * Runs the task once all nodes that are members have announced, to this leadership of the

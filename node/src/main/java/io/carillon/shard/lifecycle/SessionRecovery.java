@@ -66,6 +66,10 @@ public final class SessionRecovery {
         }
     }
 
+    public boolean areAllAnnounced() {
+        return allAnnounced;
+    }
+
     /** Starts the grace period for announcements; a standalone node needs none. */
     public void awaitAnnouncements() {
         int wait = ++waits;

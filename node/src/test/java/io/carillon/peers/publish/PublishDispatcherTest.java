@@ -183,6 +183,7 @@ final class PublishDispatcherTest {
                                 NoPublisher::new,
                                 new SharedDeduplication(),
                                 SENDER),
+                        Locator.ANYWHERE,
                         new PublishDispatcher.Settings(BYTES_MAX / 2, BYTES_MAX, SENDER));
     }
 

@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.ShardHash;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LiveMatch;
 import io.carillon.topic.Partitions;
@@ -135,6 +136,66 @@ class RoutesTest {
         assertTrue(
                 cluster.sharedMapBytes() < 10 * c.trie.routeCount(),
                 "bytes: " + cluster.sharedMapBytes());
+    }
+
+    /** The repair after the leader change replaces thousands of routes in many steps. */
+    @Test
+    void aTemplateReplacesTheFormerLeadersRoutesWithoutAGap() {
+        List<String> ids =
+                IntStream.range(0, 2_000 * TestNode.LANES.shards())
+                        .mapToObj(i -> "d" + i)
+                        .filter(id -> ShardHash.shardOf(id, TestNode.LANES.shards()) == 1)
+                        .toList();
+        ids.forEach(
+                id -> {
+                    store("gateway", "dev/" + id);
+                    store("gateway", "other/" + id);
+                });
+        lead(shard(a), a, 1);
+        cluster.down(a);
+        ids.subList(0, Templates.CLIENTS_MIN)
+                .forEach(
+                        id -> {
+                            store(id, "dev/" + id);
+                            stored.get("gateway").remove("dev/" + id);
+                        });
+        TestShard onB = shard(b);
+        b.shardLoop.execute(() -> onB.lead(new Epoch(1, 2)));
+        b.shardLoop.runUntilIdle();
+
+        do {
+            b.loop.runUntilIdle();
+            c.loop.runUntilIdle();
+            ids.subList(0, 100)
+                    .forEach(
+                            id ->
+                                    assertTrue(
+                                            c.reaches(
+                                                    "dev/" + id, TestNode.LANES.remoteShardLoop(1)),
+                                            id));
+        } while (cluster.deliver(0) || cluster.deliver(1));
+
+        assertEquals(ids.size(), c.trie.routeCount());
+    }
+
+    @Test
+    void anUnusedTemplateIsForgotten() {
+        for (int number = 0; number < TestNode.LANES.shards(); number++) {
+            lead(new TestShard(a, number, stored, () -> {}), a, 1);
+        }
+        for (int i = 0; i < Templates.CLIENTS_MIN; i++) {
+            TestSession device = a.client();
+            a.trie.subscribe(device, TestSession.to("dev/" + device));
+            a.unsubscribe(device, "dev/" + device);
+        }
+        a.loop.runUntilIdle();
+        assertEquals(1, a.trie.templates().size());
+
+        for (long end = cluster.clock.millis() + 90_000; cluster.clock.millis() < end; ) {
+            cluster.settle();
+        }
+
+        cluster.nodes.forEach(node -> assertEquals(List.of(), node.trie.templates()));
     }
 
     @Test

@@ -35,7 +35,7 @@ final class TestNode {
         this.id = id;
         this.loop = cluster.newLoop("cluster-" + id);
         this.shardLoop = cluster.newLoop("shards-" + id);
-        this.routes = new Routes(id, LANES, loop, _ -> false, (_, task) -> task.run());
+        this.routes = new Routes(id, LANES, loop, _ -> false, (_, task) -> task.run(), () -> true);
         this.trie = routes.trie();
         List<Interest> started = new ArrayList<>();
         loop.execute(

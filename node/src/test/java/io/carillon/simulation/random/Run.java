@@ -26,6 +26,7 @@ import io.carillon.simulation.random.workload.DiskBudget;
 import io.carillon.simulation.random.workload.Fleet;
 import io.carillon.simulation.random.workload.Jobs;
 import io.carillon.simulation.random.workload.LimitedQueues;
+import io.carillon.simulation.random.workload.OwnFilters;
 import io.carillon.simulation.random.workload.Permissions;
 import io.carillon.simulation.random.workload.Presence;
 import io.carillon.simulation.random.workload.Publishers;
@@ -114,6 +115,7 @@ final class Run {
         add(Feature.STREAM, () -> new Streams(run, clients));
         add(Feature.PRESENCE, () -> new Presence(run, clients));
         add(Feature.BROADCASTS, () -> new Fleet(run, clients));
+        add(Feature.OWN_FILTERS, () -> new OwnFilters(run, clients));
         add(Feature.DISK_BUDGET, () -> new DiskBudget(run, clients));
         if (CompetingStreams.fits(plan)) {
             add(Feature.STREAM_BUDGET, () -> new CompetingStreams(run, clients));

@@ -17,6 +17,7 @@ import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.Match;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         return isHeld()
                 ? router.choose(topic)
                 : new SharedSelection(router.choose(topic).each(), false);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasSubscriber(Topic topic, Match match) {
+        return router.hasSubscriber(topic, match);
     }
 
     @Override

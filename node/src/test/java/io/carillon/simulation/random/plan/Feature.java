@@ -33,7 +33,9 @@ public enum Feature {
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */
     CLEANUP(15, 1),
     /** Streams that compete for a small disk budget. */
-    STREAM_BUDGET(15, 3);
+    STREAM_BUDGET(15, 3),
+    /** Filters that contain their client's ID. */
+    OWN_FILTERS(25, 1);
 
     final int percent;
     final int featureLevel;

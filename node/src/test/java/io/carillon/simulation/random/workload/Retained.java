@@ -13,6 +13,7 @@ import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,15 @@ public final class Retained implements Workload {
         readers.add(
                 clients.persistent("reader2")
                         .subscribe(drawFilter("reader2"), Workload.drawQos(run.plan, "reader2")));
+        if (run.plan.has(Feature.OWN_FILTERS)) {
+            Client owner =
+                    run.plan.chance("clean owner", 60)
+                            ? clients.clean("state")
+                            : clients.persistent("state");
+            readers.add(
+                    owner.options.isPersistent() ? 1 : 0,
+                    owner.subscribe("data/state/#", QoS.AT_LEAST_ONCE));
+        }
     }
 
     private String drawFilter(String reader) {

@@ -1,0 +1,17 @@
+package io.carillon.shard.api;
+
+import io.carillon.cluster.NodeId;
+
+/** What a shard's leader or a node knows of a client. */
+public sealed interface Whereabouts {
+    /** Nodes exchange the ordinals. */
+    enum Plain implements Whereabouts {
+        UNKNOWN,
+        ABSENT,
+        /** On the node that responds. */
+        HERE
+    }
+
+    /** Connected to another node. */
+    record At(NodeId node) implements Whereabouts {}
+}
