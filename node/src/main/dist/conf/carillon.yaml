@@ -58,6 +58,8 @@ listeners:
       #clientAuth: none
       # Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked
       #clientCrl: clients-crl.pem # example
+      # Instead of clientCa, accept the client certificates that carillonctl cert bind has tied to a stored user
+      #clientFingerprints: false
       # Keep trusting the certificates in the CA file outside their validity period
       #allowExpiredCa: false
       # Allowed TLS versions

@@ -110,6 +110,10 @@ function managementRequests(plant) {
     post_users_name_reinstate: { name: 'revoked-rest' },
     RevocationService_RevokeUser: { name: 'revoked' },
     RevocationService_ReinstateUser: { name: 'revoked-rpc' },
+    CertificateService_RevokeCertificate: { serial: 'a1' },
+    CertificateService_BindCertificates: { bindings: [{ user: 'kept', fingerprint: 'ab'.repeat(32) }] },
+    CertificateService_UnbindCertificate: { fingerprint: 'cd'.repeat(32) },
+    ProviderService_ExplainToken: { token: 'opaque' },
     put_acl: { rules: [] },
     AclService_PutAcl: { rules: [] },
     put_users_name: { ...kept, description: 'put' },
@@ -157,6 +161,10 @@ export async function checkDocument(plant) {
     REQUESTS[operation] = { id: (await plant.call('DelayedService/ListDelayed')).messages.at(-1).id };
   }
 
+  const { revoked } = await plant.call('CertificateService/RevokeCertificate', { serial: 'a2' });
+  REQUESTS.CertificateService_ReinstateCertificate = { id: revoked.id };
+  const bindings = [{ user: 'kept', fingerprint: 'cd'.repeat(32) }];
+  await plant.call('CertificateService/BindCertificates', { bindings });
   const { id: change } = await plant.call('HistoryService/BeginChange');
   REQUESTS.post_changes_id_undo = { id: change };
   REQUESTS.HistoryService_UndoChange = { id: change };

@@ -250,7 +250,7 @@ public final class Access {
     }
 
     /** The checks that follow a successful authentication. */
-    private void admit(
+    public void admit(
             Login login, AuthResult.Final verdict, Consumer<? super AuthResult.Final> answer) {
         if (!(verdict instanceof AuthResult.Accepted accepted)) {
             answer.accept(verdict);

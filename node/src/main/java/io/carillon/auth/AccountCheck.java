@@ -36,7 +36,10 @@ public interface AccountCheck {
     /** Why the client must not be connected, or null. Does not block. */
     @Nullable String whyDenied(Identity identity);
 
-    /** Whether an operator has revoked the user, which {@link #whyDenied} also reports. */
+    /**
+     * Whether an operator has revoked the user or the certificate, which {@link #whyDenied} also
+     * reports.
+     */
     default boolean isRevoked(Identity identity) {
         return false;
     }

@@ -58,7 +58,7 @@ public record Identity(
         return new Identity(
                 login.clientId(),
                 null,
-                null,
+                login.certificate(),
                 login.address(),
                 login.listener(),
                 Grant.NONE,

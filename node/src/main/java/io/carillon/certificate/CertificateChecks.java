@@ -103,7 +103,7 @@ public final class CertificateChecks {
 
     private void listener(String section, TlsConfig tls, TlsMaterial material) {
         server(section + ".certificate", material.server().chain());
-        if (tls.clientAuth() != ClientAuth.NONE) {
+        if (tls.clientAuth() != ClientAuth.NONE && !tls.clientFingerprints()) {
             Authorities cas = material.clients().authorities();
             clientCas.put(section + ".clientCa", cas);
             authorities(section, ".clientCa", cas);

@@ -65,6 +65,7 @@ public record CommandLine(
 
             Usage: carillon [--config FILE] [--set KEY=VALUE]...
                    carillon init HOST   write a secure configuration for remote devices
+                   carillon cert ...    issue, renew and list certificates
 
               --config FILE     read the configuration from a YAML file
               --set KEY=VALUE   override a key, such as node.dataDir=/var/lib/carillon

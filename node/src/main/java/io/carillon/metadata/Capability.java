@@ -55,6 +55,8 @@ public enum Capability {
     STREAM_RESERVATIONS(FeatureLevel.V4),
     /** A leader asks a connection's node whether the client still waits for its CONNACK. */
     CONNECT_PROBES(FeatureLevel.V4),
+    /** Older releases would accept a revoked certificate. */
+    CLIENT_CERTIFICATES(FeatureLevel.V4),
     SHARED_TICKET_KEYS(FeatureLevel.V4),
     /** One route stands for all filters that differ only in their client's ID. */
     ROUTE_TEMPLATES(FeatureLevel.V4),

@@ -50,6 +50,7 @@ import io.carillon.admin.user.UserLogins;
 import io.carillon.admission.OfflineAccess;
 import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.Audit;
+import io.carillon.api.access.IdentityProvider;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.MeasureTraffic;
 import io.carillon.api.between.NodeDescription;
@@ -64,6 +65,7 @@ import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
+import io.carillon.auth.oidc.AdminProvider;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.bridge.Bridges;
@@ -202,16 +204,17 @@ record AdminApi(
             NodeControl control, Handlers handlers, ChangeHistory changes, ShutdownStack parts)
             throws StartException {
         AdminConfig admin = config().admin();
+        Optional<AdminProvider> provider = AdminSetup.provider(config(), core.access(), parts);
         try {
             return AdminServer.start(
                     AdminSetup.grpc(
                             config(),
                             core.access().passwords(),
                             apiTokens(parts),
-                            AdminSetup.provider(config(), core.access(), parts),
+                            provider.map(IdentityProvider.class::cast),
                             revokedUsers()),
                     control,
-                    services(new NodeFanOut(control), handlers, changes),
+                    services(new NodeFanOut(control), handlers, changes, provider),
                     counts,
                     new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
@@ -267,7 +270,10 @@ record AdminApi(
 
     /** The gRPC services that are implemented in this module. */
     private List<BindableService> services(
-            NodeFanOut nodes, Handlers handlers, ChangeHistory changes) {
+            NodeFanOut nodes,
+            Handlers handlers,
+            ChangeHistory changes,
+            Optional<AdminProvider> provider) {
         List<BindableService> services = new ArrayList<>();
         services.add(
                 new ConnectorService(
@@ -313,7 +319,9 @@ record AdminApi(
                                 access::authorizer,
                                 access.passwords().globalFile(),
                                 connections.admin(),
-                                core.shards())
+                                core.shards(),
+                                access.providers().clients(),
+                                provider)
                         .install(handlers, nodes, changes));
         changes.register(new BanResource(core.bans(), core.time()));
         return changes.record(services);

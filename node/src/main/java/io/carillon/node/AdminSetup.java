@@ -65,7 +65,7 @@ final class AdminSetup {
                 provider);
     }
 
-    static Optional<IdentityProvider> provider(
+    static Optional<AdminProvider> provider(
             CarillonConfig config, ClientAccess access, ShutdownStack parts) throws StartException {
         Optional<OidcConfig> oidc = config.admin().oidc();
         if (oidc.isEmpty()) {

@@ -25,6 +25,7 @@ import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.acl.ListenerAcls;
 import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
+import io.carillon.auth.certificate.FingerprintCheck;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
@@ -56,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,13 +152,20 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                                     listener.access(),
                                     effective.passwords().isPresent()
                                             || passwords.global().isInUse())));
-            byListener.put(listener.name(), methods(listener.access()));
+            byListener.put(
+                    listener.name(), methods(listener.access(), listener.checksFingerprints()));
         }
         if (!passwords.global().isInUse()) {
             config.needForStoredUsers().ifPresent(warning -> LOG.warn("{}", warning));
         }
         ListenerLogins authenticator =
-                new ListenerLogins(byListener, methods(ListenerAccess.INHERITED));
+                new ListenerLogins(byListener, methods(ListenerAccess.INHERITED, false));
+        stored.certificates()
+                .requireBindingsOn(
+                        config.listeners().values().stream()
+                                .filter(ListenerConfig::checksFingerprints)
+                                .map(ListenerConfig::name)
+                                .collect(Collectors.toSet()));
         rules = openRules();
         stored.policy().findGroupsWith(rules::groups);
         stored.findFileUsersWith(passwords.global()::isInFile, passwords.listenerFiles());
@@ -239,11 +248,16 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         return checks;
     }
 
-    private ListenerLogins.Methods methods(ListenerAccess listener) {
+    private ListenerLogins.Methods methods(ListenerAccess listener, boolean byFingerprint) {
         AuthConfig auth = listener.applyTo(config.auth());
         CertificateCheck certificates = new CertificateCheck(auth.certificate());
         List<CredentialCheck> checks =
-                new ArrayList<>(List.of(certificates, Sensors.users(config)));
+                new ArrayList<>(
+                        List.of(
+                                byFingerprint
+                                        ? new FingerprintCheck(certificates, stored)
+                                        : certificates,
+                                Sensors.users(config)));
         checks.addAll(checks(listener, true));
         Authenticator anonymous = new AnonymousAuthenticator(auth.allowAnonymous());
         List<EnhancedAuthenticator> enhanced = new ArrayList<>(passwords.scram(listener));

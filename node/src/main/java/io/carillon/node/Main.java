@@ -9,6 +9,7 @@ import io.carillon.config.node.NodeKeys;
 import io.carillon.logging.Logging;
 import io.carillon.logging.ProcessLines;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.init.CaCommand;
 import io.carillon.node.init.InitCommand;
 import io.carillon.release.Version;
 import io.carillon.storage.StorageException;
@@ -47,6 +48,10 @@ public final class Main {
         if (arguments.length > 0 && arguments[0].equals("init")) {
             List<String> rest = List.of(arguments).subList(1, arguments.length);
             exitAfterOutput(InitCommand.run(rest, System.out, System.err));
+        }
+        if (arguments.length > 0 && arguments[0].equals("cert")) {
+            List<String> rest = List.of(arguments).subList(1, arguments.length);
+            exitAfterOutput(CaCommand.run(rest, System.out, System.err));
         }
         ReloadSignal hangup = new ReloadSignal();
         ConfigReader reader = ConfigReader.ofProcess();

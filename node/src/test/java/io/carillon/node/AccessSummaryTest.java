@@ -70,7 +70,8 @@ final class AccessSummaryTest {
                                         List.of("TLSv1.3"),
                                         List.of(),
                                         false,
-                                        true)),
+                                        true,
+                                        false)),
                         Optional.empty(),
                         ListenerAccess.INHERITED);
         AuthConfig auth =

@@ -16,6 +16,8 @@ import io.carillon.api.v1.AccessImpact;
 import io.carillon.auth.Access;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.acl.ListenerAcls;
+import io.carillon.auth.jwt.TokenCheck;
+import io.carillon.auth.oidc.AdminProvider;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.ProposedChange;
 import io.carillon.auth.stored.StoredAccess;
@@ -42,7 +44,9 @@ public record AccessAdmin(
         UnaryOperator<Authorizer> authorizer,
         Optional<PasswordFileEdits> passwordFile,
         ConnectionAdmin connections,
-        Shards shards) {
+        Shards shards,
+        Optional<TokenCheck> tokens,
+        Optional<AdminProvider> admins) {
     /** Registers the handlers and returns the services. */
     public List<BindableService> install(
             Handlers handlers, NodeFanOut nodes, ChangeHistory history) {
@@ -83,6 +87,7 @@ public record AccessAdmin(
         history.register(new RulesResource(history.store(), true));
         history.register(new RulesResource(history.store(), false));
         history.register(new SettingsResource(history.store()));
+        AclChanges rules = new AclChanges(rows, users, config, acls.files());
         return List.of(
                 new ApplyApi(users.users(), dryRuns, users.ruleWarnings()),
                 new UserApi(nodes, users),
@@ -91,8 +96,14 @@ public record AccessAdmin(
                         users.users(),
                         purge,
                         new UserLogins(nodes, stored.policy()::isRevoked)),
+                new CertificateApi(
+                        stored.store(),
+                        InstantSource.system(),
+                        config.listeners().values().stream()
+                                .anyMatch(ListenerConfig::checksFingerprints)),
+                new ProviderApi(this, rules),
                 new GroupApi(rows, users.ruleWarnings()),
-                new AclApi(nodes, new AclChanges(rows, users, config, acls.files())));
+                new AclApi(nodes, rules));
     }
 
     private AccessImpact preview(PreviewAccess request, NodeFanOut nodes) throws Refused {

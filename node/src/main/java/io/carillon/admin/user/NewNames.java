@@ -37,6 +37,7 @@ record NewNames(MetadataStore store, NodeFanOut nodes, int shards, Map<String, S
                 warnings.add(RevocationApi.stillRevoked(name));
             }
         }
+        warnings.addAll(CertificateApi.inheritedBy(store, Set.copyOf(names)));
         UserTokens tokens = new UserTokens(store);
         List<ApiToken> inherited = tokens.ofPredecessors(Set.copyOf(names));
         if (!store.features().allows(Capability.TOKEN_INVALIDATION)) {

@@ -8,7 +8,6 @@ import io.carillon.admin.token.UserTokens;
 import io.carillon.api.Refused;
 import io.carillon.api.access.RevokedUsers;
 import io.carillon.api.between.PurgeUser.Part;
-import io.carillon.api.server.MergedPage;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.ApiToken;
 import io.carillon.api.v1.ListRevocationsRequest;
@@ -70,20 +69,16 @@ final class RevocationApi extends RevocationServiceImplBase {
     }
 
     private ListRevocationsResponse list(ListRevocationsRequest request) throws Refused {
-        int size = MergedPage.size(request.getPageSize());
-        ListRevocationsResponse.Builder page = ListRevocationsResponse.newBuilder();
-        long bytes = 0;
-        for (MetadataRow row :
-                store.local(AccessTables.REVOCATIONS)
-                        .tailMap(request.getPageToken(), false)
-                        .values()) {
-            if (page.getRevocationsCount() == size || bytes > MergedPage.BYTES_MAX) {
-                return page.setNextPageToken(page.getRevocationsList().getLast().getName()).build();
-            }
-            page.addRevocations(decode(row));
-            bytes += row.value().length;
-        }
-        return page.build();
+        MetadataStore.Page page =
+                LocalPage.of(
+                        store.local(AccessTables.REVOCATIONS),
+                        request.getPageToken(),
+                        request.getPageSize(),
+                        _ -> true);
+        return ListRevocationsResponse.newBuilder()
+                .addAllRevocations(page.rows().stream().map(RevocationApi::decode).toList())
+                .setNextPageToken(page.next())
+                .build();
     }
 
     private RevokeUserResponse revoke(RevokeUserRequest request) throws Refused {

@@ -6,6 +6,7 @@ import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.remote.CallLimiter;
+import io.carillon.config.auth.LoginMethod;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.nio.charset.StandardCharsets;
@@ -210,7 +211,7 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
                             TrustedIssuers.claimedIssuer(token),
                             false);
             return new TokenReport.OfClient(
-                    "issuers", List.of(check), TrustedIssuers.unknown(token));
+                    "issuers", LoginMethod.JWT, List.of(check), TrustedIssuers.unknown(token));
         }
         return new TokenReport(verifier, token, now).ofClient(rules, login);
     }

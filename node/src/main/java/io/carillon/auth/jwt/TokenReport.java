@@ -8,6 +8,7 @@ import io.carillon.auth.Claims;
 import io.carillon.auth.Login;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.config.auth.JwtConfig;
+import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.TokenRequirements;
 import java.time.Instant;
@@ -31,7 +32,8 @@ public final class TokenReport {
     public record Check(String name, String expected, String received, boolean passed) {}
 
     /** The result comes from the code that decides on logins, not from the checks. */
-    public record OfClient(String section, List<Check> checks, AuthResult.Final result) {}
+    public record OfClient(
+            String section, LoginMethod method, List<Check> checks, AuthResult.Final result) {}
 
     private interface Reading {
         @Nullable Object get() throws AuthException;
@@ -44,11 +46,13 @@ public final class TokenReport {
     private final List<Check> checks = new ArrayList<>();
     private final JwtConfig config;
     private final Verdict verdict;
+    private final LoginMethod method;
     private final Claims claims;
 
     public TokenReport(TokenVerifier verifier, String token, Instant now) {
         config = verifier.config();
         Optional<JWT> jwt = verifier.parse(token);
+        method = jwt.isPresent() ? LoginMethod.JWT : LoginMethod.INTROSPECTION;
         Verdict authentic = jwt.isPresent() ? signed(verifier, jwt.get()) : opaque(verifier, token);
         verdict = verifier.checkClaims(authentic);
         Optional<JWTClaimsSet> stated =
@@ -204,7 +208,8 @@ public final class TokenReport {
                         given.address(),
                         given.localAddress(),
                         given.listener());
-        return new OfClient(config.section(), List.copyOf(checks), rules.judge(verdict, login));
+        return new OfClient(
+                config.section(), method, List.copyOf(checks), rules.judge(verdict, login));
     }
 
     /** The checks of an administrator's bearer token. */

@@ -16,6 +16,7 @@ import io.carillon.auth.Claims;
 import io.carillon.auth.Proof;
 import io.carillon.auth.jwt.ClientSecret;
 import io.carillon.auth.jwt.TokenPolicy;
+import io.carillon.auth.jwt.TokenReport;
 import io.carillon.auth.jwt.TokenVerifier;
 import io.carillon.auth.jwt.Verdict;
 import io.carillon.config.auth.OidcConfig;
@@ -43,7 +44,7 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
     private static final String PREFIX = "sso:";
 
     /** The broker's own tokens, which are never sent to the provider. */
-    private static final Pattern LOCAL_TOKEN = Pattern.compile("carillon[-_]|login\\.");
+    public static final Pattern LOCAL_TOKEN = Pattern.compile("carillon[-_]|login\\.");
 
     private static final int SIGN_ONS_MAX = 32;
 
@@ -104,6 +105,11 @@ public final class AdminProvider implements IdentityProvider, AutoCloseable {
         } catch (AuthException e) {
             throw rejected("its token is not accepted: " + e.getMessage());
         }
+    }
+
+    /** The checks of a bearer token. Blocks. */
+    public List<TokenReport.Check> explain(String token) {
+        return new TokenReport(tokens, token, clock.instant()).ofAdmin(config);
     }
 
     @Override

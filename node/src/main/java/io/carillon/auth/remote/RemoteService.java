@@ -8,7 +8,6 @@ import io.carillon.pem.PemException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -57,20 +56,6 @@ public final class RemoteService implements AutoCloseable {
     }
 
     /**
-     * Reads what is there. Fails with an {@link IOException} that says why there is no answer.
-     *
-     * @param types the media types that are understood
-     */
-    public CompletableFuture<String> get(String types) {
-        return get(config.url(), types);
-    }
-
-    /** Reads another endpoint of the same service. */
-    public CompletableFuture<String> get(URI url, String types) {
-        return send(HttpRequest.newBuilder(url).header("Accept", types).build());
-    }
-
-    /**
      * Asks with a JSON document. Returns the response, whatever its status.
      *
      * @param headers names and values in turn
@@ -84,11 +69,6 @@ public final class RemoteService implements AutoCloseable {
             request.headers(headers);
         }
         return exchange(request.POST(BodyPublishers.ofString(json)).build());
-    }
-
-    /** The response's body. Fails unless the status is 200. */
-    private CompletableFuture<String> send(HttpRequest request) {
-        return exchange(request).thenApply(this::body);
     }
 
     /** The response, whatever its status. */

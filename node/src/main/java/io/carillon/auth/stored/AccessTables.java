@@ -20,6 +20,14 @@ public final class AccessTables {
      */
     public static final MetadataTable REVOCATIONS = MetadataTable.global("revocations");
 
+    /** By one of {@code CertificateIds}. The value is a note for operators. */
+    public static final MetadataTable REVOKED_CERTIFICATES =
+            MetadataTable.global("revoked-certificates");
+
+    /** A user name in UTF-8, by the fingerprint of its certificate. */
+    public static final MetadataTable BOUND_CERTIFICATES =
+            MetadataTable.global("bound-certificates");
+
     /** See {@link PasswordFileEdits}. */
     public static final MetadataTable FILE_EDITS = MetadataTable.global("password-file-edits");
 

@@ -30,6 +30,7 @@ public final class StoredAccess implements AccountCheck {
     private final InstantSource clock;
     private final AccessPolicy policy = new AccessPolicy();
     private final AccountCache accounts;
+    private final StoredCertificates certificates;
     private final CoalescedTask review;
     private volatile Runnable reviewer = () -> {};
     private volatile Supplier<List<String>> notReady = List::of;
@@ -49,6 +50,8 @@ public final class StoredAccess implements AccountCheck {
         this.clock = clock;
         int recentMax = Math.clamp(heapBytes / HEAP_BYTES_PER_RECENT_ACCOUNT, 1_024, 65_536);
         accounts = new AccountCache(store, background, recentMax, weakCache, this::userChanged);
+        certificates = new StoredCertificates(store);
+        certificates.watch(review::request);
         store.watch(AccessTables.USERS, accounts);
         for (MetadataTable table :
                 List.of(AccessTables.ACCESS, AccessTables.GROUPS, AccessTables.REVOCATIONS)) {
@@ -99,6 +102,10 @@ public final class StoredAccess implements AccountCheck {
         }
     }
 
+    public StoredCertificates certificates() {
+        return certificates;
+    }
+
     public AccessPolicy policy() {
         return policy;
     }
@@ -138,7 +145,7 @@ public final class StoredAccess implements AccountCheck {
 
     @Override
     public boolean isInUse() {
-        return hasUsers || policy.restricts();
+        return hasUsers || policy.restricts() || certificates.hasRevocations();
     }
 
     private static boolean isStorable(String name) {
@@ -218,7 +225,8 @@ public final class StoredAccess implements AccountCheck {
 
     @Override
     public @Nullable String whyDenied(Identity identity) {
-        return policy.whyDenied(identity);
+        String denial = policy.whyDenied(identity);
+        return denial == null ? certificates.whyDenied(identity) : denial;
     }
 
     @Override
@@ -232,7 +240,8 @@ public final class StoredAccess implements AccountCheck {
 
     @Override
     public boolean isRevoked(Identity identity) {
-        return policy.isRevoked(identity.userName());
+        return policy.isRevoked(identity.userName())
+                || certificates.isRevoked(identity.certificate());
     }
 
     public void findFileUsersWith(Predicate<String> finder, List<PasswordFile> ofListeners) {

@@ -34,4 +34,8 @@ public record ListenerConfig(
         return proxy.isPresent() && proxy.get().certificates()
                 || tls.isPresent() && tls.get().clientAuth() != ClientAuth.NONE;
     }
+
+    public boolean checksFingerprints() {
+        return tls.filter(TlsConfig::clientFingerprints).isPresent();
+    }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param protocols such as TLSv1.3; never empty
  * @param ciphers empty for those that the TLS library holds to be safe
  * @param smallRecords whether clients that ask for short records get them
+ * @param clientFingerprints whether a client's certificate is checked at login, without clientCa
  */
 public record TlsConfig(
         Path certificate,
@@ -26,7 +27,8 @@ public record TlsConfig(
         List<String> protocols,
         List<String> ciphers,
         boolean smallRecords,
-        boolean allowExpiredCa) {
+        boolean allowExpiredCa,
+        boolean clientFingerprints) {
 
     @Override
     public String toString() {

@@ -53,6 +53,13 @@ public final class TlsKeys {
                     "clients-crl.pem",
                     "Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked");
 
+    static final Key<Boolean> CLIENT_FINGERPRINTS =
+            KEYS.of(
+                    PREFIX + "clientFingerprints",
+                    Types.BOOLEAN,
+                    "false",
+                    "Instead of clientCa, accept the client certificates that carillonctl cert bind has tied to a stored user");
+
     static final Key<Boolean> ALLOW_EXPIRED_CA = KEYS.allowExpiredCa(PREFIX);
     public static final Key<List<String>> PROTOCOLS =
             KEYS.of(
@@ -79,7 +86,8 @@ public final class TlsKeys {
                     "Honor requests from constrained devices for small TLS records (RFC 6066, RFC 8449)");
 
     /** DTLS is 1.2, with the cipher suites that Java takes for safe. */
-    static final List<Key<?>> OF_STREAMS = List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS);
+    static final List<Key<?>> OF_STREAMS =
+            List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS, CLIENT_FINGERPRINTS);
 
     private TlsKeys() {}
 
@@ -93,9 +101,19 @@ public final class TlsKeys {
         Optional<Path> privateKey = file(PRIVATE_KEY, values, name, true, problems);
         ClientAuth clientAuth =
                 values.find(CLIENT_AUTH, CLIENT_AUTH.path(name)).orElse(ClientAuth.NONE);
-        boolean needsCa = clientAuth != ClientAuth.NONE;
+        boolean fingerprints =
+                values.find(CLIENT_FINGERPRINTS, CLIENT_FINGERPRINTS.path(name)).orElseThrow();
+        boolean needsCa = clientAuth != ClientAuth.NONE && !fingerprints;
         Optional<Path> clientCa = file(CLIENT_CA, values, name, needsCa, problems);
         Optional<Path> clientCrl = file(CLIENT_CRL, values, name, false, problems);
+        if (fingerprints
+                && (clientAuth == ClientAuth.NONE
+                        || clientCa.isPresent()
+                        || clientCrl.isPresent())) {
+            problems.add(
+                    CLIENT_FINGERPRINTS.path(name)
+                            + " needs clientAuth optional or required, and no clientCa or clientCrl; use another listener for clients with a CA");
+        }
         if (certificate.isEmpty() || privateKey.isEmpty()) {
             return Optional.empty();
         }
@@ -110,7 +128,8 @@ public final class TlsKeys {
                         values.find(PROTOCOLS, PROTOCOLS.path(name)).orElseThrow(),
                         values.find(CIPHERS, CIPHERS.path(name)).orElse(List.of()),
                         values.find(SMALL_RECORDS, SMALL_RECORDS.path(name)).orElseThrow(),
-                        values.find(ALLOW_EXPIRED_CA, ALLOW_EXPIRED_CA.path(name)).orElseThrow()));
+                        values.find(ALLOW_EXPIRED_CA, ALLOW_EXPIRED_CA.path(name)).orElseThrow(),
+                        fingerprints));
     }
 
     private static Optional<Path> file(

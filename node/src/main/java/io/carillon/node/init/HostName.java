@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A DNS name in lowercase, or an IP address in canonical form, that devices connect to. */
 record HostName(String text, boolean isAddress) {
@@ -51,6 +52,15 @@ record HostName(String text, boolean isAddress) {
                         + text
                         + "'; give a DNS name or IP address without scheme or port, such as mqtt.example.org."
                         + " A name has only ASCII letters, digits, hyphens and dots");
+    }
+
+    /** The DNS names and IP addresses of a certificate. */
+    static List<String> allOf(X509Certificate certificate) throws CertificateParsingException {
+        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                .flatMap(Collection::stream)
+                .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS))
+                .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     boolean isIpv6() {

@@ -107,7 +107,7 @@ public final class InitCommand {
         return 1;
     }
 
-    private static Path path(String text) {
+    static Path path(String text) {
         if (text.isBlank() || text.chars().anyMatch(Character::isISOControl)) {
             throw new CommandLine.TypeConversionException(
                     "the path is empty or has control characters");
@@ -144,7 +144,7 @@ public final class InitCommand {
         files.paths().forEach(file -> report.append("Created ").append(file).append('\n'));
         if (tls.ca().isPresent()) {
             report.append(
-                    "Keep ca.key in a safe place: only the certificate's renewal in two years needs it.\n");
+                    "Keep ca.key in a safe place: only carillon cert needs it, to issue and renew certificates.\n");
         }
         return report
                 + "\n"

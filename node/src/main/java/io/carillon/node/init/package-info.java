@@ -1,4 +1,7 @@
-/** {@code carillon init}: a first configuration for remote devices. */
+/**
+ * {@code carillon init} and {@code carillon cert}: a first configuration and the certificates for
+ * remote devices.
+ */
 @NullMarked
 package io.carillon.node.init;
 

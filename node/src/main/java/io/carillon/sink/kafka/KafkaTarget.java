@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -44,6 +46,10 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaTarget implements SinkTarget {
     /** How long a missing permission or an unknown error is put down to Kafka alone. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final Pattern PRINTED_CAUSE =
+            Pattern.compile(
+                    "(?:^|Caused by: )(?:[\\w.$]+: )?(.+?) (?:at [\\w.$/<>]+\\(\\w+\\.java:|\\.\\.\\. \\d+ more)");
 
     private final KafkaConfig config;
     private final TargetSetup setup;
@@ -232,12 +238,23 @@ public final class KafkaTarget implements SinkTarget {
                 .anyMatch(kind::isInstance);
     }
 
+    /**
+     * JAAS reports a failed token request as a printed stack trace, whose last cause has the
+     * provider's text.
+     */
+    private static String withoutStackTrace(String reason) {
+        List<MatchResult> causes = PRINTED_CAUSE.matcher(reason).results().toList();
+        return causes.isEmpty()
+                ? reason
+                : "cannot get an OAuth token: " + causes.getLast().group(1);
+    }
+
     private static IOException failure(KafkaConfig config, TargetSetup setup, Exception cause) {
         if (cause instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
         boolean refused = isCausedBy(cause, SaslAuthenticationException.class);
-        String reason = TargetSetup.reason(cause);
+        String reason = withoutStackTrace(TargetSetup.reason(cause));
         String masked =
                 config.tokenUrl()
                         .map(URI::getRawQuery)

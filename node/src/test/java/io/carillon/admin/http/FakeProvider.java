@@ -21,6 +21,12 @@ final class FakeProvider implements AutoCloseable {
     volatile TokenIssuer signer = TokenIssuer.es256("first");
     volatile String idToken = "";
     volatile boolean down;
+    volatile String accessToken = "a";
+    volatile int userInfoStatus = 200;
+
+    /** If set, the client's secret is rejected with this text. */
+    volatile String clientError = "";
+
     volatile boolean disabled;
     volatile String userInfo = "{'sub':'id-7','groups':['cn=support']}";
     volatile int accessSeconds = 3_600;
@@ -73,6 +79,13 @@ final class FakeProvider implements AutoCloseable {
                                             + "'authorization_endpoint':'@/auth','introspection_endpoint':'@/introspect'}")
                                     .replace("@", url());
                 };
+        if (exchange.getRequestURI().getPath().equals("/userinfo") && status == 200) {
+            status = userInfoStatus;
+        }
+        if (!clientError.isEmpty() && !form.isEmpty()) {
+            status = 401;
+            json = "{'error':'invalid_client','error_description':'" + clientError + "'}";
+        }
         byte[] body = json.replace('\'', '"').getBytes(UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status, body.length);
@@ -82,8 +95,8 @@ final class FakeProvider implements AutoCloseable {
 
     private String tokens() {
         String refresh = issuesRefreshTokens ? ",'refresh_token':'r" + ++refreshToken + "'" : "";
-        return "{'access_token':'a','token_type':'Bearer','expires_in':%d,'id_token':'%s'%s}"
-                .formatted(accessSeconds, idToken, refresh);
+        return "{'access_token':'%s','token_type':'Bearer','expires_in':%d,'id_token':'%s'%s}"
+                .formatted(accessToken, accessSeconds, idToken, refresh);
     }
 
     @Override

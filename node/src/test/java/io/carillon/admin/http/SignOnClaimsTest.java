@@ -12,6 +12,7 @@ import io.carillon.auth.jwt.TokenVerifier;
 import io.carillon.auth.oidc.AdminProvider;
 import io.carillon.config.Configs;
 import io.carillon.config.auth.OidcConfig;
+import io.carillon.testing.TokenIssuer;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -155,5 +156,62 @@ final class SignOnClaimsTest {
         provider.disabled = true;
         assertEquals(Role.ADMIN, roleAfter(7 * 3_600, ann));
         assertRejected("expired", () -> roleAfter(3_600, ann));
+    }
+
+    private JWTClaimsSet.Builder access(String role) {
+        return provider.claims("id-7")
+                .audience("account")
+                .claim("azp", "console")
+                .claim("groups", role)
+                .claim("realm_access", Map.of("roles", List.of(role)));
+    }
+
+    @Test
+    void keycloaksRolesComeFromThePersonsCurrentAccessToken() throws Exception {
+        start("rolesClaim: realm_access.roles");
+        for (var foreign :
+                List.of(
+                        access("chief").subject("other"),
+                        access("chief").claim("azp", "other"),
+                        access("chief").issuer("other"))) {
+            provider.accessToken = provider.sign(foreign);
+            assertRejected("sent no claim realm_access.roles", () -> signOn(Map.of()));
+        }
+        provider.accessToken = TokenIssuer.es256("first").sign(access("chief"));
+        assertRejected("signature", () -> signOn(Map.of()));
+
+        provider.issuesRefreshTokens = true;
+        provider.accessToken = provider.sign(access("chief"));
+        Caller ann = signOn(Map.of());
+        assertEquals(Role.ADMIN, ann.role());
+        provider.accessToken = provider.sign(access("support"));
+        assertEquals(Role.READ, roleAfter(30, ann));
+        provider.accessToken = "opaque";
+        assertRejected("has no role", () -> roleAfter(30, ann));
+    }
+
+    @Test
+    void rolesForAnotherApiDoNotCount() throws Exception {
+        start("");
+        provider.accessToken = provider.sign(access("chief"));
+        assertRejected("has no role", () -> signOn(Map.of()));
+        provider.accessToken = provider.sign(access("chief").audience("console"));
+        assertEquals(Role.ADMIN, signOn(Map.of()).role());
+    }
+
+    @Test
+    void adFsNeedsNoUserInfo() throws Exception {
+        start("");
+        provider.userInfoStatus = 401;
+        assertEquals(Role.ADMIN, roleAfter(30, signOn(Map.of("groups", "chief"))));
+    }
+
+    @Test
+    void anExpiredSecretIsReportedInTheProvidersWords() throws Exception {
+        start("");
+        provider.clientError = "The keys are expired.\\r\\nTrace 7";
+        assertRejected(
+                "invalid_client: The keys are expired. Trace 7; check admin.oidc",
+                () -> signOn(Map.of()));
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,7 +48,11 @@ final class RemoteServiceTest {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (RemoteService service =
                 new RemoteService(new RemoteConfig(url, Optional.empty(), 10_000))) {
-            assertEquals("{}", service.get("application/jwk-set+json").get());
+            HttpRequest keys =
+                    HttpRequest.newBuilder(url)
+                            .header("Accept", "application/jwk-set+json")
+                            .build();
+            assertEquals("{}", service.body(service.exchange(keys).get()));
             assertEquals("{}", service.post("{}").get().body());
         }
         assertEquals(

@@ -97,7 +97,7 @@ public final class CertificateChain {
         }
     }
 
-    private static String algorithm(PrivateKey key) {
+    static String algorithm(PrivateKey key) {
         return switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";

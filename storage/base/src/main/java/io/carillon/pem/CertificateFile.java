@@ -23,8 +23,13 @@ public final class CertificateFile {
      * @throws PemException if it has none, or a damaged one
      */
     public static List<X509Certificate> read(Path path) throws PemException {
+        return of(PemFile.read(path));
+    }
+
+    private static List<X509Certificate> of(PemFile file) throws PemException {
+        Path path = file.path();
         List<X509Certificate> found = new ArrayList<>();
-        List<PemFile.Block> blocks = PemFile.read(path).blocks();
+        List<PemFile.Block> blocks = file.blocks();
         for (PemFile.Block block : blocks) {
             if (LABELS.contains(block.label())) {
                 found.add(certificate(path, block.der()));
@@ -38,6 +43,30 @@ public final class CertificateFile {
                             + "; are the certificate and key files swapped?");
         }
         return List.copyOf(found);
+    }
+
+    /** The one certificate that has issued no other in the file. */
+    public static X509Certificate leaf(PemFile file) throws PemException {
+        List<X509Certificate> all = of(file).stream().distinct().toList();
+        List<X509Certificate> leaves =
+                all.stream()
+                        .filter(
+                                each ->
+                                        all.stream()
+                                                .noneMatch(
+                                                        other ->
+                                                                !other.equals(each)
+                                                                        && other.getIssuerX500Principal()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .getSubjectX500Principal())))
+                        .toList();
+        if (leaves.size() != 1) {
+            throw new PemException(
+                    file.path()
+                            + " contains several certificates that are not one chain; give one at a time");
+        }
+        return leaves.getFirst();
     }
 
     static X509Certificate certificate(Path path, byte[] der) throws PemException {

@@ -7,6 +7,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -129,5 +132,18 @@ public record PemFile(Path path, List<Block> blocks) {
         } catch (IllegalArgumentException e) {
             throw new PemException(path + " is corrupt: " + e.getMessage(), e);
         }
+    }
+
+    public static String encode(X509Certificate certificate) throws GeneralSecurityException {
+        return encode("CERTIFICATE", certificate.getEncoded());
+    }
+
+    public static String encode(PrivateKey key) {
+        return encode("PRIVATE KEY", key.getEncoded());
+    }
+
+    private static String encode(String label, byte[] der) {
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, lines, label);
     }
 }

@@ -19,7 +19,16 @@ import picocli.CommandLine.ParentCommand;
 /** TLS certificates. */
 @Command(
         name = "cert",
-        description = "Manages the TLS certificates of listeners, cluster links and the admin API.")
+        description =
+                "Manages the TLS certificates of nodes and clients. To issue one, use carillon cert.",
+        subcommands = {
+            ClientCertCommands.Revoke.class,
+            ClientCertCommands.Reinstate.class,
+            ClientCertCommands.Revocations.class,
+            ClientCertCommands.Bind.class,
+            ClientCertCommands.Unbind.class,
+            ClientCertCommands.Bindings.class
+        })
 final class CertCommand {
     private static final int FAILED = 1;
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Tokens to log in with. */
-@Command(name = "token", description = "Manages admin API tokens.")
+@Command(
+        name = "token",
+        description = "Manages admin API tokens, and explains those of identity providers.",
+        subcommands = TokenExplainCommand.class)
 final class TokenCommand {
     private static final int RANDOM_BYTES = 32;
 

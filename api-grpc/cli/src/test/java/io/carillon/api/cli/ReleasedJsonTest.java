@@ -112,8 +112,15 @@ final class ReleasedJsonTest {
         if (command.userObject() instanceof ClusterBackupCommand) {
             words.set(words.size() - 1, home.resolve("backup.zip").toString());
         }
-        if (command.userObject() instanceof UserImportCommand) {
+        if (command.userObject() instanceof UserImportCommand
+                || command.userObject() instanceof TokenExplainCommand) {
             words.set(words.size() - 1, "-");
+        }
+        if (command.name().endsWith("bind")) {
+            words.set(words.size() - 1, "ab".repeat(32));
+        }
+        if (command.userObject() instanceof ClientCertCommands.Revoke) {
+            words.set(words.size() - 1, "--serial=1");
         }
         return words.toArray(String[]::new);
     }

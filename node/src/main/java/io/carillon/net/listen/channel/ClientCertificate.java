@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The certificate by which a channel's client proved itself in the TLS handshake: an authority that
- * the listener trusts signed it, and the client has its key.
+ * the listener trusts signed it, and the client has its key. With {@code clientFingerprints}, only
+ * the latter is proven.
  */
 public final class ClientCertificate {
     private static final AttributeKey<X509Certificate> KEY =

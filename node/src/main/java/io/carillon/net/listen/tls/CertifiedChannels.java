@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSession;
 
@@ -21,9 +22,11 @@ import javax.net.ssl.SSLSession;
 @AnyThread
 final class CertifiedChannels {
     private final Map<Channel, ChainTrust.Verified> chains = new ConcurrentHashMap<>();
+    private final boolean byFingerprint;
     private volatile ChainTrust trust;
 
-    CertifiedChannels(ChainTrust trust) {
+    CertifiedChannels(ChainTrust trust, boolean byFingerprint) {
+        this.byFingerprint = byFingerprint;
         this.trust = trust;
     }
 
@@ -34,6 +37,15 @@ final class CertifiedChannels {
     void add(Channel channel, SSLSession session) throws CertificateException {
         List<X509Certificate> chain = CertificateChain.ofPeer(session);
         if (chain.isEmpty()) {
+            return;
+        }
+        if (byFingerprint) {
+            X509Certificate leaf = chain.getFirst();
+            Optional<String> invalid = CertificateChain.invalidAt(leaf, Instant.now());
+            if (invalid.isPresent()) {
+                throw new CertificateException(invalid.get());
+            }
+            ClientCertificate.keep(channel, leaf, leaf.getNotAfter().toInstant());
             return;
         }
         ChainTrust used = trust;

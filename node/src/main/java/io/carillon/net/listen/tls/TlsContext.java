@@ -17,6 +17,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -61,7 +62,7 @@ public final class TlsContext implements AutoCloseable {
         this.context = build(config, material, fastestProvider());
         this.fragmenting = build(config, material, SslProvider.JDK);
         this.expiry = material.expiry();
-        this.certified = new CertifiedChannels(material.clients());
+        this.certified = new CertifiedChannels(material.clients(), config.clientFingerprints());
     }
 
     /** Reads the files; blocks on them. */
@@ -196,7 +197,10 @@ public final class TlsContext implements AutoCloseable {
                     OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                     OpenSslCertificateCompressionConfig.newBuilder().build());
         }
-        if (!material.clientCas().isEmpty()) {
+        if (config.clientFingerprints()) {
+            // The handshake proves possession of the key; the login checks the fingerprint.
+            builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        } else if (!material.clientCas().isEmpty()) {
             builder.trustManager(material.clients());
         }
         if (!config.ciphers().isEmpty()) {

@@ -1,0 +1,144 @@
+package io.carillon.login;
+
+import static com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCode.NOT_AUTHORIZED;
+import static com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCode.SUCCESS;
+import static io.carillon.login.Node.connect;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5DisconnectException;
+import io.carillon.config.ConfigReader;
+import io.carillon.node.Broker;
+import io.carillon.pem.CertificateIds;
+import io.carillon.testing.Carillonctl;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Client certificates that are revoked or bound with carillonctl. */
+final class ManagedCertificatesTest {
+    @TempDir Path folder;
+    private Authority authority;
+    @AutoClose private Node node;
+
+    @BeforeEach
+    void createAuthority() throws Exception {
+        authority = new Authority(folder);
+    }
+
+    private void start(String... more) throws Exception {
+        if (node != null) {
+            node.close();
+        }
+        List<String> settings =
+                new ArrayList<>(
+                        List.of(
+                                "node.dataDir=" + folder.resolve("data"),
+                                "http.enabled=false",
+                                "admin.bind=127.0.0.1:0",
+                                "listeners.tls.type=mqtts",
+                                "listeners.tls.bind=127.0.0.1:0",
+                                "listeners.tls.tls.clientAuth=required",
+                                "listeners.tls.tls.certificate=" + folder.resolve("server.pem"),
+                                "listeners.tls.tls.privateKey=" + folder.resolve("server.key")));
+        settings.addAll(List.of(more));
+        node =
+                new Node(
+                        Broker.start(
+                                new ConfigReader(Map.of(), "test")
+                                        .read(Optional.empty(), settings)),
+                        authority);
+    }
+
+    private void ctl(int exit, String pattern, String line) {
+        new Carillonctl("127.0.0.1:" + node.broker().adminAddress().orElseThrow().getPort(), folder)
+                .expect(exit, pattern, line.split(" "));
+    }
+
+    private Path file(X509Bundle bundle) throws IOException {
+        return Files.writeString(folder.resolve("client.pem"), bundle.getCertificatePathPEM());
+    }
+
+    private void assertLocksOut(X509Bundle certificate, String command) throws Exception {
+        CompletableFuture<Throwable> end = new CompletableFuture<>();
+        node.client("a", certificate)
+                .addDisconnectedListener(context -> end.complete(context.getCause()))
+                .buildBlocking()
+                .connect();
+        ctl(0, "", command);
+        assertInstanceOf(Mqtt5DisconnectException.class, end.get(30, TimeUnit.SECONDS));
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", certificate)));
+    }
+
+    @Test
+    void aRevocationSparesTheReplacementAndSurvivesARestart() throws Exception {
+        String ca = "listeners.tls.tls.clientCa=" + folder.resolve("clients-ca.pem");
+        start(ca);
+        X509Bundle first = authority.client("pump", "a.test");
+        X509Bundle second = authority.client("pump", "a.test");
+        X509Bundle third = authority.client("pump", "a.test");
+        assertLocksOut(first, "cert revoke --reason stolen " + file(first));
+        assertLocksOut(second, "cert revoke --key " + file(second));
+        ctl(0, "certificate +CN=pump .*stolen", "cert revocations");
+
+        start(ca, "auth.certificate.userName=none", "auth.allowAnonymous=true");
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", first)));
+        assertLocksOut(
+                third,
+                "cert revoke --serial 00"
+                        + third.getCertificate().getSerialNumber().abs().toString(16));
+        ctl(0, "lifted", "cert reinstate " + CertificateIds.ofContent(first.getCertificate()));
+        assertEquals(SUCCESS, connect(node.client("a", first)));
+    }
+
+    @Test
+    void onlyABindingNamesTheUser() throws Exception {
+        start("listeners.tls.tls.clientFingerprints=true", "auth.allowAnonymous=true");
+        X509Bundle first = authority.client("AWS IoT Certificate", "a.test");
+        X509Bundle second = authority.client("pump", "a.test");
+        X509Bundle expired = authority.client("pump", "a.test", Instant.now().minusSeconds(60));
+        ctl(3, "no stored user", "cert bind pump " + file(first));
+        ctl(0, "", "user add pump --no-password");
+        ctl(0, "", "user add other --no-password");
+        ctl(0, "Bound 1", "cert bind pump " + file(first));
+        ctl(1, "belongs to user pump", "cert bind other " + file(first));
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", second)));
+
+        String fingerprint = CertificateIds.fingerprint(second.getCertificate());
+        ctl(
+                0,
+                "Bound 2",
+                "cert bind --from "
+                        + Files.writeString(
+                                folder.resolve("list"),
+                                "pump,"
+                                        + fingerprint.toUpperCase(Locale.ROOT)
+                                        + "\npump,"
+                                        + file(expired)));
+        ctl(0, fingerprint + " +pump", "cert bindings --user pump");
+        assertThrows(Exception.class, () -> connect(node.client("a", expired)));
+        assertLocksOut(first, "cert unbind " + file(first));
+        assertLocksOut(second, "user remove pump --yes");
+        ctl(0, "takes over the certificate " + fingerprint, "user add pump --no-password");
+
+        start(
+                "listeners.tls.tls.clientFingerprints=true",
+                "auth.allowAnonymous=true",
+                "auth.certificate.userName=none");
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", second)));
+    }
+}
