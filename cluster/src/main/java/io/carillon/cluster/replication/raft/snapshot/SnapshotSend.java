@@ -103,8 +103,8 @@ public final class SnapshotSend {
         } else if (fetch.part() < transfer.part) {
             return;
         } else if (fetch.part() == transfer.part + 1) {
+            read(to, transfer);
             transfer.part++;
-            transfer.sent = transfer.rows.next(partBytes);
         }
         transfer.usedAtMillis = clock.millis();
         send(to, fetch.term(), transfer);
@@ -122,16 +122,27 @@ public final class SnapshotSend {
         if (!bandwidth.begin()) {
             return null;
         }
-        Transfer transfer =
-                new Transfer(
-                        ++lastTransfer,
-                        index,
-                        indexTerm,
-                        new StateRows(store, ranges),
-                        clock.millis());
-        transfer.sent = transfer.rows.next(partBytes);
+        StateRows rows;
+        try {
+            rows = new StateRows(store, ranges);
+        } catch (RuntimeException e) {
+            bandwidth.end();
+            throw e;
+        }
+        Transfer transfer = new Transfer(++lastTransfer, index, indexTerm, rows, clock.millis());
         transfers.put(to, transfer);
+        read(to, transfer);
         return transfer;
+    }
+
+    /** A failed read has consumed rows, so continuing the transfer would leave them out. */
+    private void read(GroupMember to, Transfer transfer) {
+        try {
+            transfer.sent = transfer.rows.next(partBytes);
+        } catch (RuntimeException e) {
+            end(to);
+            throw e;
+        }
     }
 
     private void send(GroupMember to, int term, Transfer transfer) {

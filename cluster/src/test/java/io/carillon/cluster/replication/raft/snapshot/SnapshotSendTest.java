@@ -1,6 +1,7 @@
 package io.carillon.cluster.replication.raft.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
@@ -21,8 +22,11 @@ import io.carillon.cluster.replication.raft.replica.ReplicaParts;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
+import io.carillon.storage.Store;
 import io.carillon.storage.memory.MemoryStore;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ class SnapshotSendTest {
     private final ManualLoop loop = new ManualLoop("shard-0", clock);
     private final MemoryStore store = new MemoryStore(List.of(SPACE));
     private final Bandwidth bandwidth = new Bandwidth(clock, Long.MAX_VALUE);
+    private boolean corrupt;
 
     @Test
     void aFinishedTransferFreesItsSlotAtOnceAndOnlyOnce() {
@@ -52,11 +57,55 @@ class SnapshotSendTest {
         assertEquals(10 + 4, bandwidth.begun(), "unfinished ones keep their slots");
     }
 
+    @Test
+    void aReadErrorRestartsTheTransfer() {
+        try (Batch batch = store.newBatch()) {
+            IntStream.range(1, 5)
+                    .forEach(key -> batch.put(SPACE, new byte[] {(byte) key}, new byte[100]));
+            store.write(batch);
+        }
+        SnapshotSend send = fetchFirstPart(1);
+        Message.Fetch second = new Message.Fetch(1, send.progress(REPLICA).transfer(), 1);
+
+        corrupt = true;
+        for (int i = 0; i < 10; i++) {
+            assertThrows(IllegalStateException.class, () -> send.fetch(REPLICA, second, 1, 1));
+        }
+        corrupt = false;
+        send.fetch(REPLICA, second, 1, 1);
+
+        assertEquals(0, send.progress(REPLICA).bytes());
+    }
+
+    private <T> T failingWhileCorrupt(Class<T> type, T target) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (_, method, arguments) -> {
+                            if (corrupt && !method.getName().equals("close")) {
+                                throw new IllegalStateException("checksum mismatch");
+                            }
+                            Object result = method.invoke(target, arguments);
+                            return result instanceof Cursor cursor
+                                    ? failingWhileCorrupt(Cursor.class, cursor)
+                                    : result;
+                        }));
+    }
+
     private SnapshotSend fetchFirstPart(int partBytes) {
         List<KeyRange> ranges = List.of(new KeyRange(SPACE, new byte[] {0}, new byte[] {9}));
         SnapshotSend send =
                 new SnapshotSend(
-                        loop, store, ranges, bandwidth, clock, outbox(), () -> {}, partBytes, 0);
+                        loop,
+                        failingWhileCorrupt(Store.class, store),
+                        ranges,
+                        bandwidth,
+                        clock,
+                        outbox(),
+                        () -> {},
+                        partBytes,
+                        0);
         send.fetch(REPLICA, new Message.Fetch(1, 0, 0), 1, 1);
         return send;
     }
