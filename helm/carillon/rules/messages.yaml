@@ -16,6 +16,7 @@ groups:
               "cause", "queue-full", "", "")
             or increase(carillon_dropped_total{cause="not-allowed"}[1h]) > 600
               and rate(carillon_dropped_total[10m]) > 1
+              unless on (job, node) rate(carillon_dropped_total{cause="not-allowed"}[10m]) - ignoring (cause) rate(carillon_acl_filtered_total[10m]) <= 1
             or label_replace(
               (carillon_queue_left_total{outcome=~"dropped-(queue-full|not-authorized|no-group-member|rejected)"} > 0 unless last_over_time(carillon_queue_left_total[6h] offset 1h))
               or increase(carillon_queue_left_total{outcome=~"dropped-(queue-full|not-authorized|no-group-member|rejected)"}[1h]) > 0,

@@ -297,6 +297,8 @@ acl:
   #dropDeniedWill: false
   # How long a persistent session keeps the messages of a topic after its client lost the permission
   #withholdTimeout: 3d
+  # Deliver withheld messages from before feature level 4 after a grant, although their client may never have had the permission
+  #deliverUnverified: false
 
 # MQTT limits and features. Limits apply per client unless stated otherwise.
 mqtt:
@@ -462,6 +464,8 @@ storage:
   #backupDir: /var/backups/carillon # example
   # Start despite a corrupt write-ahead log, discarding everything after the corruption; set it for one start only
   #salvage: false
+  # Bytes per second that the node reads to find corrupt table files early; 0 turns that off
+  #scrubRate: 2MiB
 
 # Clustering and replication.
 cluster:

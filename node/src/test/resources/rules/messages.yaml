@@ -232,3 +232,20 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonCanaryFailing", alertstate="firing", job="c", severity="critical"}', value: 1}
+
+  - name: denied deliveries alert unless they are ordinary filtering
+    interval: 1m
+    input_series:
+      - series: carillon_dropped_total{job="c", node="a", cause="not-allowed"}
+        values: 0+600x20
+      - series: carillon_acl_filtered_total{job="c", node="a"}
+        values: 0+600x20
+      - series: carillon_dropped_total{job="c", node="b", cause="not-allowed"}
+        values: 0+600x20
+      - series: carillon_acl_filtered_total{job="c", node="b"}
+        values: 0+300x20
+    promql_expr_test:
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="b", cause="not-allowed", severity="warning"}', value: 1}

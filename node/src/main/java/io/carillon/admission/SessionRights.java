@@ -25,7 +25,8 @@ public record SessionRights(
         ListenerAcls rules,
         StoredAccess stored,
         boolean hasClaims,
-        long withholdMillis)
+        long withholdMillis,
+        boolean deliversUnverified)
         implements ReadRights {
     @Override
     public boolean restricts() {

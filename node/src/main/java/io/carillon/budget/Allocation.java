@@ -10,13 +10,15 @@ import java.util.function.ToLongFunction;
 
 /**
  * Divides the budget of one volume. Queues and streams that may lose messages get max-min fair
- * shares: the largest are cut back to a common size, and smaller ones keep everything.
+ * shares: the largest are cut back to a common size, and smaller ones keep everything. Sizes are
+ * stored bytes, so data that compresses well does not pay for other data.
  *
  * <p>That size does not depend on how far any cut has come, so leaders need no coordination, and a
  * missing report only delays a cut.
  */
 final class Allocation {
     final Volume volume;
+    final long countedBytes;
     final long usedBytes;
     final long limitBytes;
     final long reservedBytes;
@@ -31,14 +33,15 @@ final class Allocation {
 
     Allocation(Volume volume, List<ShardUsage> shards) {
         this.volume = volume;
-        usedBytes = sum(shards, ShardUsage::bytes);
+        countedBytes = sum(shards, ShardUsage::bytes);
+        usedBytes = sum(shards, ShardUsage::storedBytes);
         reservedBytes = sum(shards, ShardUsage::reservedBytes);
         limitBytes =
                 volume.limit(
                         usedBytes,
-                        sum(shards, ShardUsage::peakBytes),
+                        Math.round(sum(shards, ShardUsage::peakBytes) * density()),
                         sum(shards, ShardUsage::sharesBytes));
-        shards.forEach(shard -> shard.debts().forEach(this::add));
+        shards.forEach(shard -> shard.debts().forEach(debt -> add(debt.onDisk())));
         streams.forEach((key, bytes) -> droppable.add(new Debt(Kind.STREAM, key, 1, bytes, 0)));
         droppable.sort(Comparator.comparingLong(Debt::averageBytes));
     }
@@ -53,6 +56,15 @@ final class Allocation {
                 protectedGrowth += debt.growthPerSecond();
             }
         }
+    }
+
+    private double density() {
+        return usedBytes == 0 ? 1 : (double) usedBytes / countedBytes;
+    }
+
+    /** How many counted bytes fit, at the current density. */
+    long countedLimitBytes() {
+        return Math.round(limitBytes / density());
     }
 
     boolean isExceeded() {

@@ -44,7 +44,8 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
             for (Debt debt : usage.debts()) {
                 out.putNumber(KINDS.indexOf(debt.kind()))
                         .putLong(debt.id())
-                        .putNumber(debt.count());
+                        .putNumber(debt.count())
+                        .putNumber(debt.storedBytes());
             }
         }
         return out.toBytes();
@@ -99,7 +100,8 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
                             in.getLong(),
                             in.getInt(1, Integer.MAX_VALUE),
                             debt.bytes(),
-                            debt.growthPerSecond()));
+                            debt.growthPerSecond(),
+                            size(in)));
         }
         return new ShardUsage(usage.shard(), usage.peakBytes(), sharesBytes, reservedBytes, debts);
     }

@@ -5,8 +5,10 @@ package io.carillon.budget;
  *
  * @param id a stream's key; for queues the time since they wait, by which 0.2.0 ranks them
  * @param count the number of queues, or 1
+ * @param storedBytes what its bytes take on disk, after compression and sharing
  */
-public record Debt(Kind kind, long id, int count, long bytes, long growthPerSecond) {
+public record Debt(
+        Kind kind, long id, int count, long bytes, long growthPerSecond, long storedBytes) {
     /** Sent by position, so only append. */
     public enum Kind {
         QUEUE,
@@ -17,13 +19,30 @@ public record Debt(Kind kind, long id, int count, long bytes, long growthPerSeco
         UNSPECIFIED
     }
 
+    public Debt(Kind kind, long id, int count, long bytes, long growthPerSecond) {
+        this(kind, id, count, bytes, growthPerSecond, bytes);
+    }
+
+    /** The same, measured in stored bytes. */
+    public Debt onDisk() {
+        return new Debt(
+                kind,
+                id,
+                count,
+                storedBytes,
+                bytes == 0
+                        ? growthPerSecond
+                        : Math.round((double) growthPerSecond * storedBytes / bytes));
+    }
+
     public Debt plus(Debt other) {
         return new Debt(
                 kind,
                 id,
                 count + other.count,
                 bytes + other.bytes,
-                growthPerSecond + other.growthPerSecond);
+                growthPerSecond + other.growthPerSecond,
+                storedBytes + other.storedBytes);
     }
 
     public long averageBytes() {

@@ -93,12 +93,12 @@ public final class DiskBudget {
 
     /** What is borrowed on this node's volume. */
     public long borrowedBytes() {
-        return local(each -> each.usedBytes);
+        return local(each -> each.countedBytes);
     }
 
     /** What may be borrowed on this node's volume. */
     public long limitBytes() {
-        return local(each -> each.limitBytes);
+        return local(Allocation::countedLimitBytes);
     }
 
     /** What streams have reserved on this node's volume. */

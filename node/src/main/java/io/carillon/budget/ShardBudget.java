@@ -23,9 +23,9 @@ public final class ShardBudget {
         this.cluster = cluster;
     }
 
-    /** For an unprotected queue that the shard has reported by itself. */
+    /** For an unprotected queue that the shard has reported by itself; in stored bytes. */
     public Outlook ofQueue(Debt queue) {
-        return decide(volume -> volume.ofQueue(queue));
+        return decide(volume -> volume.ofQueue(queue.onDisk()));
     }
 
     public Outlook ofProtectedQueues() {

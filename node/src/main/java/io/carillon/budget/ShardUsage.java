@@ -6,12 +6,16 @@ import java.util.List;
  * What the queues and streams of one shard use of the budget.
  *
  * @param peakBytes the highest sum of its debts in the last minute or two
- * @param sharesBytes the guaranteed shares of the queues that borrow
+ * @param sharesBytes the stored size of the guaranteed shares of the queues that borrow
  * @param reservedBytes the shard's part of the streams' reservations, used or not
  */
 public record ShardUsage(
         int shard, long peakBytes, long sharesBytes, long reservedBytes, List<Debt> debts) {
     public long bytes() {
         return debts.stream().mapToLong(Debt::bytes).sum();
+    }
+
+    long storedBytes() {
+        return debts.stream().mapToLong(Debt::storedBytes).sum();
     }
 }

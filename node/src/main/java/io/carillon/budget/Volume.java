@@ -40,7 +40,7 @@ public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boole
                 stretched(ceilingBytes, stored + sharesBytes) - sharesBytes, limit / 4, limit);
     }
 
-    /** Shared and compressed messages need less space than they count for. */
+    /** Borrowers cannot take more space than the whole store, whatever their estimates say. */
     private long stretched(long limitBytes, long countedBytes) {
         return (long) (limitBytes * Math.max(1, (double) countedBytes / Math.max(1, storeBytes)));
     }

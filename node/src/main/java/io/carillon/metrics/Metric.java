@@ -182,6 +182,10 @@ public enum Metric {
             COUNTER,
             "stream.readers.overtaken",
             "Times that retention removed messages ahead of a stream reader"),
+    ACL_FILTERED(
+            COUNTER,
+            "acl.filtered",
+            "Drops with the cause not-allowed that are ordinary ACL filtering, and raise no alert"),
     QUEUE_WITHHELD(
             COUNTER,
             "queue.withheld",

@@ -13,6 +13,7 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.StorageKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
@@ -111,7 +112,7 @@ public final class Broker implements AutoCloseable {
      * @throws io.carillon.storage.StorageException if its data cannot be used, likewise
      */
     public static Broker start(EffectiveConfig config) throws StartException {
-        return new Broker(config, () -> Core.storeOnDisk(config.config()), () -> 0);
+        return new Broker(config, () -> Core.storeOnDisk(config.config(), false), () -> 0);
     }
 
     /**
@@ -175,7 +176,7 @@ public final class Broker implements AutoCloseable {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
             parts.add("space reclaimer", SpaceReclaimer.start(disk));
             parts.add("compaction guard", CompactionGuard.start(disk));
-            parts.add("scrubber", TableScrubber.start(disk));
+            parts.add("scrubber", TableScrubber.start(disk, config.get(StorageKeys.SCRUB_RATE)));
             StoreMetrics.count(counted, disk);
             counted.read(
                     Metric.DISK_BACKUP_BYTES,

@@ -329,7 +329,8 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         rules,
                         stored,
                         webhook.isPresent() || !config.auth().issuers().isEmpty(),
-                        config.get(AclKeys.WITHHOLD_TIMEOUT)));
+                        config.get(AclKeys.WITHHOLD_TIMEOUT),
+                        config.get(AclKeys.DELIVER_UNVERIFIED)));
     }
 
     /** A user as a client whose ID is its name; empty if it is unknown or disabled. */

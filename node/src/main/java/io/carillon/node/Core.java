@@ -40,6 +40,7 @@ import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
 import io.carillon.storage.memory.MemoryStore;
+import io.carillon.storage.rocks.RocksSettings;
 import io.carillon.storage.rocks.RocksStore;
 import io.carillon.topic.TopicTrie;
 import java.nio.file.Path;
@@ -347,10 +348,12 @@ public record Core(
         return store instanceof RocksStore disk ? Optional.of(disk) : Optional.empty();
     }
 
-    /** Opens the store in {@code node.dataDir}. Blocks on the disk. */
-    static Store storeOnDisk(CarillonConfig config) {
+    /** Opens the store in {@code node.dataDir}. Only a first opening may salvage it. Blocks. */
+    static Store storeOnDisk(CarillonConfig config, boolean reopening) {
         BackupRestore.requireNotInterrupted(config.dataDir());
-        return RocksStore.open(config.dataDir(), spaces(), Limits.store(config));
+        RocksSettings settings = Limits.store(config);
+        return RocksStore.open(
+                config.dataDir(), spaces(), reopening ? settings.withoutSalvage() : settings);
     }
 
     /** An empty store for a standalone node. The cluster's spaces would load its libraries. */

@@ -99,6 +99,9 @@ final class Counters {
                                 deliveryLoops.count(NetCount.DROPPED_NOT_ALLOWED)
                                         + shards.queues.withheldDropped.sum())
                 .read(
+                        Metric.ACL_FILTERED,
+                        () -> deliveryLoops.count(NetCount.FILTERED) + shards.queues.filtered.sum())
+                .read(
                         Metric.DROPPED_QUEUE_FULL,
                         () ->
                                 deliveryLoops.count(NetCount.DROPPED_QUEUE_FULL)

@@ -137,7 +137,7 @@ public final class Main {
         NodeSupervisor node =
                 new NodeSupervisor(
                         effective,
-                        () -> Core.storeOnDisk(config),
+                        reopening -> Core.storeOnDisk(config, reopening),
                         logging::lost,
                         broker -> {
                             Future<?> limit = limitShutdown(config, process);

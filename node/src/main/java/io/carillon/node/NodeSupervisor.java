@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ final class NodeSupervisor {
     private static final long RETRY_SECONDS = 5;
 
     private final EffectiveConfig effective;
-    private final Supplier<Store> stores;
+    private final Opener stores;
     private final LongSupplier logLinesLost;
     private final Consumer<Broker> closer;
     private final StoreFiles files;
@@ -35,11 +34,16 @@ final class NodeSupervisor {
 
     private volatile @Nullable Broker broker;
     private @Nullable Store store;
+    private boolean opened;
+
+    interface Opener {
+        Store open(boolean reopening);
+    }
 
     /** The closer closes a node before its restart, and must not block forever. */
     NodeSupervisor(
             EffectiveConfig effective,
-            Supplier<Store> stores,
+            Opener stores,
             LongSupplier logLinesLost,
             Consumer<Broker> closer) {
         this.effective = effective;
@@ -74,12 +78,12 @@ final class NodeSupervisor {
                             "cannot start on the corrupt store, so it will be rebuilt: {}",
                             e.getMessage());
                     last = Restart.REBUILD;
-                } else if (hasDiskFailed(e) && last != null) {
+                } else if ((hasDiskFailed(e) && last != null) || isDiskFull(e)) {
                     LOG.error(
-                            "cannot reopen the store, retrying in {} s: {}",
+                            "cannot open the store, retrying in {} s: {}",
                             RETRY_SECONDS,
                             e.getMessage());
-                    last = Restart.REOPEN;
+                    last = last == null ? null : Restart.REOPEN;
                     stopping.copy()
                             .completeOnTimeout(false, RETRY_SECONDS, TimeUnit.SECONDS)
                             .join();
@@ -112,7 +116,8 @@ final class NodeSupervisor {
     }
 
     private Store openStore() {
-        store = stores.get();
+        store = stores.open(opened);
+        opened = true;
         return store;
     }
 
@@ -142,6 +147,13 @@ final class NodeSupervisor {
     private boolean isCorrupt(Exception failure) {
         return (failure instanceof StorageException storage && storage.isCorruption())
                 || (store != null && store.corruption() != null);
+    }
+
+    /** Neither Java nor a failed store has a type for this error. */
+    private boolean isDiskFull(Exception failure) {
+        String text = failure.getMessage() + (store == null ? "" : store.failure());
+        return !isCorrupt(failure)
+                && (text.contains("No space left") || text.contains("Disk quota exceeded"));
     }
 
     private boolean hasDiskFailed(Exception failure) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a client could read of a subscription, until the next period. From feature level 4.
  *
- * @param scope the encoded topics; null while they are unknown
+ * @param scope the encoded topics; null if they are unknown: not yet in the last period,
+ *     permanently in the first
  * @param fromSeq the queue's next position when it began
  */
 public record AccessPeriod(@Nullable String scope, long fromSeq, long fromMillis) {

@@ -38,6 +38,7 @@ public final class DurableSession {
     private @Nullable Map<String, List<AccessPeriod>> access;
     private SessionRow row;
     private long subscriptionBytes;
+    private long accessBytes;
     private boolean ended;
 
     private DurableSession(SessionRow row, Outbox outbox) {
@@ -136,11 +137,19 @@ public final class DurableSession {
         return access;
     }
 
+    /** The memory of those periods. */
+    public long accessBytes() {
+        return accessBytes;
+    }
+
     /** Sets what the subscription's next row will store. */
     public void setAccess(String filter, List<AccessPeriod> periods) {
         if (access == null || access.isEmpty()) {
             access = periods.isEmpty() ? Map.of() : new LinkedHashMap<>(2);
         }
+        accessBytes +=
+                SessionBytes.ofHistory(periods)
+                        - SessionBytes.ofHistory(access.getOrDefault(filter, List.of()));
         if (!periods.isEmpty()) {
             access.put(filter, periods);
         } else if (access.containsKey(filter)) {

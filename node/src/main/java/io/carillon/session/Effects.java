@@ -38,4 +38,12 @@ public interface Effects {
     default boolean isForfeited(Queued queued) {
         return false;
     }
+
+    /** Whether an entry must stay queued, because its client may never have had the permission. */
+    default boolean isUnverified(Queued queued) {
+        return false;
+    }
+
+    /** Such an entry is set aside, perhaps as the first of this pass. */
+    default void withheld(Queued queued, boolean first) {}
 }

@@ -250,7 +250,8 @@ public final class OutboxSender {
             return;
         }
         queue.sent(next.seq());
-        if (effects.isForfeited(next)) {
+        boolean unverified = effects.isUnverified(next);
+        if (effects.isForfeited(next) || (unverified && !next.qos().acknowledged())) {
             if (!again) {
                 unreserve(next.seq());
             } else if (next.qos() == QoS.EXACTLY_ONCE) {
@@ -273,9 +274,24 @@ public final class OutboxSender {
         }
         inflight.put(packetId, Sent.of(next, again));
         inflightBytes += next.bytes();
+        if (unverified) {
+            withholdUnsent(packetId, next, effects);
+            return;
+        }
         Publish packet = publish(next, message, again, packetId); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
         if (drops == null || !drops.hold(packet)) {
             effects.send(packet);
+        }
+    }
+
+    /** These take no place in the window, so each page waits for its commit instead. */
+    private void withholdUnsent(int packetId, Queued entry, Effects effects) {
+        if (!queue.isWithheld(entry.seq())) {
+            effects.withheld(entry, !hasWithheld);
+        }
+        withhold(packetId, entry, effects);
+        if (ready.isEmpty()) {
+            unreservedAt = queue.doneEver();
         }
     }
 

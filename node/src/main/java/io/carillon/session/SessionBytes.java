@@ -1,6 +1,7 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.AccessPeriod;
 import io.carillon.record.Principal;
 import io.carillon.record.SelectedMember;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,8 @@ public final class SessionBytes {
     private static final int SUBSCRIPTION_BYTES = 256;
     private static final int LEVEL_BYTES = 64;
     private static final int EXCHANGE_BYTES = 192;
+    private static final int PERIOD_BYTES = 192;
+    private static final int SCOPE_BYTES_PER_CHAR = 6;
     private static final int PICK_BYTES = 64;
     private static final int EVICTED_BYTES = 16;
     private static final int USAGE_BYTES = 192;
@@ -67,6 +70,18 @@ public final class SessionBytes {
             levels++;
         }
         return SUBSCRIPTION_BYTES + LEVEL_BYTES * levels + bytes(filter.text());
+    }
+
+    /** The permission history of a subscription, both encoded and parsed. */
+    public static long ofHistory(List<AccessPeriod> periods) {
+        long bytes = 0;
+        for (AccessPeriod period : periods) {
+            String scope = period.scope();
+            bytes +=
+                    PERIOD_BYTES
+                            + (scope == null ? 0 : (long) SCOPE_BYTES_PER_CHAR * scope.length());
+        }
+        return bytes;
     }
 
     /** A QoS 2 message of a client that is not complete. */

@@ -271,10 +271,11 @@ final class ClientCommands {
             if (feed != null) {
                 feed.unsubscribe(filter);
             }
+            client.requireSubscriber().access().unsubscribing(filter);
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
                 shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());
-                client.requireSubscriber().access().unsubscribed(filter);
+
                 if (client.readers != null) {
                     client.readers.unsubscribe(filter);
                 }

@@ -177,18 +177,34 @@ final class PublishIntake {
         } else if (blocked && failsOnFullDisk(publication)) {
             store(arrival, !deferred.isEmpty());
         } else if (blocked && deferred.hasRoomFor(publication)) {
-            deferred.add(publication, () -> store(arrival, false));
+            defer(arrival);
         } else {
             store(arrival, blocked);
         }
     }
 
+    private void defer(Arrival arrival) {
+        Publication publication = arrival.publication;
+        boolean shown =
+                arrival.purpose instanceof Purpose.Retaining
+                        && retained.showWhileWaiting(publication);
+        deferred.add(
+                publication,
+                () -> {
+                    if (shown) {
+                        retained.stopShowing(publication);
+                    }
+                    store(arrival, false);
+                });
+    }
+
     /**
-     * A cluster numbers QoS 1 messages too, but their publishers must not wait for disk space.
-     * Without attempts they do, because an MQTT 3 client would resend out of order.
+     * Publishers do not wait for disk space, except those that would only resend a QoS 2 message.
+     * Without attempts all do, because an MQTT 3 client would resend out of order.
      */
     private boolean failsOnFullDisk(Publication publication) {
-        return publication.qos() == QoS.AT_LEAST_ONCE
+        return (publication.qos() == QoS.AT_LEAST_ONCE
+                        || (publication.qos() == QoS.EXACTLY_ONCE && publication.attempt() == null))
                 && publication.source() == Source.PUBLISHER
                 && !shard.diskSpace().mayGrow(shard.number())
                 && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS);

@@ -19,6 +19,7 @@ import io.carillon.shard.state.Loans;
 import io.carillon.shard.state.ReviewRequests;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.UnstoredHistories;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
@@ -113,6 +114,7 @@ record ShardSite(
                 diskSpace,
                 rights,
                 new ReviewRequests(),
+                new UnstoredHistories(),
                 watcher,
                 retained,
                 settings,

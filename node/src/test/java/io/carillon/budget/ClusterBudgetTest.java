@@ -83,6 +83,18 @@ class ClusterBudgetTest {
         assertEquals(1_000, queueLimit(node(auto(1_000), usage(0, QUEUE))));
     }
 
+    @ParameterizedTest
+    @CsvSource({"QUEUE", "STREAM"})
+    void compressedDataDoesNotPayForOtherData(Kind kind) {
+        Debt text = new Debt(kind, 2, 1, 9_000, 0, 100);
+        Debt video = new Debt(kind, 3, 1, 2_000, 0);
+        ShardBudget limits = limits(usage(0, video), node(auto(1_000), usage(1, text)));
+        assertFalse((kind == Kind.QUEUE ? limits.ofQueue(text) : limits.ofStream(2)).isExceeded());
+        assertEquals(
+                900,
+                (kind == Kind.QUEUE ? limits.ofQueue(video) : limits.ofStream(3)).limitBytes());
+    }
+
     @Test
     void aStreamCountsAsAWhole() {
         Debt part = debt(Kind.STREAM, 700);

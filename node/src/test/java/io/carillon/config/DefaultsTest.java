@@ -32,6 +32,7 @@ final class DefaultsTest {
     /** As the code gets them: milliseconds and bytes, and 0 for "off". */
     private static final String PLAIN =
             """
+            acl.deliverUnverified false
             acl.dropDeniedWill false
             acl.mosquittoSemantics false
             acl.withholdTimeout 259200000
@@ -178,6 +179,7 @@ final class DefaultsTest {
             storage.fsync Always[]
             storage.queueBudget -1
             storage.salvage false
+            storage.scrubRate 2097152
             storage.writeBuffers 67108864
             sys.interval 10000
             sys.presence false

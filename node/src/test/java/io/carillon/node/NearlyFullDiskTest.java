@@ -46,7 +46,7 @@ final class NearlyFullDiskTest {
                                 new ConfigReader(Map.of(), "test").read(Optional.empty(), sets));
                 HttpClient http = HttpClient.newHttpClient();
                 RawClient sleeper = RawClient.durable("sleeper", MqttVersion.V5);
-                RawClient publisher = RawClient.ofOneConnection("publisher", MqttVersion.V5)) {
+                RawClient publisher = RawClient.durable("publisher", MqttVersion.V5)) {
             sleeper.connect(broker.address("tcp"));
             sleeper.subscribe("night", QoS.AT_LEAST_ONCE);
             sleeper.disconnect();
@@ -61,9 +61,11 @@ final class NearlyFullDiskTest {
             assertTrue(metrics.contains("carillon_disk_full{node=\"alone\"} 1.0"), metrics);
 
             publisher.connect(broker.address("tcp"));
-            publisher.publish("night", "x".getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
-            ClientEvent answer = publisher.poll(Duration.ofSeconds(20)).orElseThrow();
-            assertEquals(ReasonCode.QUOTA_EXCEEDED, ((ClientEvent.Completed) answer).reason());
+            for (QoS qos : List.of(QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE)) {
+                publisher.publish("night", "x".getBytes(UTF_8), qos, false);
+                ClientEvent answer = publisher.poll(Duration.ofSeconds(20)).orElseThrow();
+                assertEquals(ReasonCode.QUOTA_EXCEEDED, ((ClientEvent.Completed) answer).reason());
+            }
 
             Carillonctl ctl =
                     new Carillonctl(

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class NodeSupervisorTest {
     @TempDir Path data;
+    private final List<Boolean> reopenings = new ArrayList<>();
+    private boolean full;
 
     @Test
     void reopensTheStoreAndRebuildsOnAnEmptyOne() throws Exception {
@@ -36,6 +38,7 @@ final class NodeSupervisorTest {
                         });
         assertEquals(Optional.empty(), expelled);
         assertEquals(List.of(true, false, true), empty);
+        assertEquals(List.of(false, true, true), reopenings);
         assertTrue(Files.exists(data.resolve("corrupt/1/CURRENT")));
     }
 
@@ -51,6 +54,14 @@ final class NodeSupervisorTest {
         assertTrue(Files.exists(table));
     }
 
+    @Test
+    void aFirstStartWaitsForDiskSpace() throws Exception {
+        full = true;
+        NodeSupervisor node = supervisor();
+        assertEquals(Optional.empty(), node.run(_ -> node.stop().orElseThrow().close()));
+        assertEquals(List.of(false, false), reopenings);
+    }
+
     private NodeSupervisor supervisor() throws Exception {
         EffectiveConfig config =
                 new ConfigReader(Map.of(), "test")
@@ -62,6 +73,16 @@ final class NodeSupervisorTest {
                                         "http.enabled=false",
                                         "admin.enabled=false"));
         return new NodeSupervisor(
-                config, () -> Core.storeOnDisk(config.config()), () -> 0, Broker::close);
+                config,
+                reopening -> {
+                    reopenings.add(reopening);
+                    if (full) {
+                        full = false;
+                        throw new StorageException("No space left on device", null);
+                    }
+                    return Core.storeOnDisk(config.config(), reopening);
+                },
+                () -> 0,
+                Broker::close);
     }
 }

@@ -6,13 +6,11 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A disk without room: what may come again is refused, and what is to come exactly once waits; else
- * what transient subscribers got of it would come to them again with every try.
- */
+/** On a full disk, wills and the QoS 2 messages of resending clients wait; others are rejected. */
 class FullDiskTest {
     private TestNode node = TestNode.start();
     private final TestClient publisher = TestClient.durable(node, "p");
@@ -38,7 +36,7 @@ class FullDiskTest {
     void exactlyOnceWaitsInItsOrder() {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
         node.shards.diskSpace().allowGrowth(false);
-        publisher.send(publish(1, "x", false), publish(2, "y", true));
+        publisher.sendAsResender(publish(1, "x", false), publish(2, "y", true));
         node.advanceSeconds(1);
         assertEquals(List.of(), publisher.take());
         node.shards.diskSpace().allowGrowth(true);
@@ -55,6 +53,31 @@ class FullDiskTest {
         node.run();
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, receipt.outcome());
         assertEquals(List.of(), got());
+    }
+
+    @Test
+    void aNewSubscriberGetsARetainedMessageThatWaits() {
+        publisher.sendAsResender(publish(1, "old", true));
+        node.run();
+        node.shards.diskSpace().allowGrowth(false);
+        publisher.sendAsResender(
+                publish(2, "new", true),
+                new Publish(TestNode.message("b/c", "first"), QoS.EXACTLY_ONCE, true, false, 3));
+        node.run();
+        Map.of(
+                        "a",
+                        List.of("a=new"),
+                        "b/+",
+                        List.of("b/c=first"),
+                        "#",
+                        List.of("a=new", "b/c=first"))
+                .forEach(
+                        (filter, expected) -> {
+                            TestClient late = TestClient.durable(node, "late" + filter);
+                            late.send(TestClient.subscription(filter, QoS.AT_LEAST_ONCE));
+                            node.advanceSeconds(1);
+                            assertEquals(expected, late.takeMessages().stream().sorted().toList());
+                        });
     }
 
     @Test
@@ -75,12 +98,12 @@ class FullDiskTest {
     void aCrashMeanwhileLosesNothing() {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
         node.shards.diskSpace().allowGrowth(false);
-        publisher.send(publish(1, "x", false));
+        publisher.sendAsResender(publish(1, "x", false));
         node.run();
         node = node.crash();
         node.run();
         TestClient again = TestClient.durable(node, "p");
-        again.send(publish(1, "x", false).withDup(true));
+        again.sendAsResender(publish(1, "x", false).withDup(true));
         assertEquals(List.of("pubrec #1"), again.take());
         assertEquals(List.of("a=x q2"), got());
     }
@@ -90,7 +113,7 @@ class FullDiskTest {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
         node.shards.diskSpace().allowGrowth(false);
         String large = "x".repeat(9 << 20);
-        publisher.send(publish(1, large, false), publish(2, large, false));
+        publisher.sendAsResender(publish(1, large, false), publish(2, large, false));
         node.run();
         assertEquals(List.of(), publisher.take(), "answers come in order");
         node.shards.diskSpace().allowGrowth(true);

@@ -19,6 +19,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
@@ -194,6 +195,14 @@ final class TestClient {
 
     void unsubscribe(String... filters) {
         send(new Unsubscribe(++packetIds, List.of(filters), UserProperties.NONE));
+    }
+
+    /** As an MQTT 3 client or a bridge, which resends what is rejected. */
+    void sendAsResender(Packet... packets) {
+        node.shards.execute(
+                id,
+                channel.attachment(),
+                new Packets(List.of(packets), new PublishAttempt(channel.attachment(), 0)));
     }
 
     void send(Packet... packets) {

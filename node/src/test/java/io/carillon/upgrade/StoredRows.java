@@ -13,6 +13,7 @@ import io.carillon.record.BroadcastRow;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
+import io.carillon.record.FormerFilters;
 import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
@@ -197,6 +198,7 @@ public final class StoredRows implements AutoCloseable {
             case "et" -> EvictedTotals.decode(value);
             case "fd", "fo" -> PendingMessage.decode(value);
             case "fb" -> LoanRow.decode(value);
+            case "fa" -> FormerFilters.decode(value);
             case "fg" -> QueueGap.decode(value);
             case "fj" -> JobFailures.decode(value);
             case "fp" -> PresenceRow.decode(value);

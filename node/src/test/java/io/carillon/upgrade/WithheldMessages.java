@@ -93,7 +93,7 @@ final class WithheldMessages implements Part {
     }
 
     private static void assertAGrantRevealsNothing(Nodes nodes) throws IOException {
-        nodes.awaitEmptyQueues(NEVER_ALLOWED.clientId());
+
         Files.writeString(
                 nodes.folder().resolve("tenants.acl"), ACL + "topic read " + SECRET + "\n");
         nodes.command("acl reload");

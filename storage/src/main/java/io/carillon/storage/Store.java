@@ -37,6 +37,11 @@ public interface Store extends StoreView, AutoCloseable {
         return 0;
     }
 
+    /** What the next flush will write. */
+    default long unflushedBytes() {
+        return 0;
+    }
+
     /**
      * True while flushes or compactions are so far behind that writes would soon block. A writer
      * that must stay responsive takes no new work meanwhile.

@@ -19,4 +19,9 @@ public interface StoreView {
      * bound.
      */
     Cursor cursor(Space space, byte[] from, byte[] to);
+
+    /** Estimates a range from the indexes, without reading its rows. A store in memory has none. */
+    default Footprint footprint(Space space, byte[] from, byte[] to) {
+        return Footprint.NONE;
+    }
 }

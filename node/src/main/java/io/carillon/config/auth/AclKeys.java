@@ -39,5 +39,12 @@ public final class AclKeys {
                     "3d",
                     "How long a persistent session keeps the messages of a topic after its client lost the permission");
 
+    public static final Key<Boolean> DELIVER_UNVERIFIED =
+            KEYS.clusterWide(
+                    "acl.deliverUnverified",
+                    Types.BOOLEAN,
+                    "false",
+                    "Deliver withheld messages from before feature level 4 after a grant, although their client may never have had the permission");
+
     private AclKeys() {}
 }

@@ -63,5 +63,12 @@ public final class StorageKeys {
                     "Start despite a corrupt write-ahead log, discarding everything after the corruption; set it"
                             + " for one start only");
 
+    public static final Key<Long> SCRUB_RATE =
+            KEYS.of(
+                    "storage.scrubRate",
+                    Units.bytes("0", "1GiB"),
+                    "2MiB",
+                    "Bytes per second that the node reads to find corrupt table files early; 0 turns that off");
+
     private StorageKeys() {}
 }

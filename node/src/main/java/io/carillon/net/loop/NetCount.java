@@ -39,6 +39,8 @@ public enum NetCount {
     DROPPED_SLOW_READER,
     /** Of topics that the client may no longer get. */
     DROPPED_NOT_ALLOWED,
+    /** Those of them under an ACL that filters at delivery. */
+    FILTERED,
     DROPPED_POISON_TOPIC,
     READERS_OVERTAKEN,
     SLOW_READERS_DISCONNECTED,

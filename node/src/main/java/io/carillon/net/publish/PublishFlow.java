@@ -177,7 +177,8 @@ public final class PublishFlow implements AckQueue.Sink {
                 quota.take();
                 countFanOut(packet, route);
                 pace(packet);
-                durable.received(packet, attempt(packet));
+                detectBridge(packet);
+                durable.received(packet, attempt(packet), Boolean.TRUE.equals(isBridge));
             }
             case TransientLink transientLink -> {
                 if (transientLink.receive(packet.packetId())) {
@@ -197,15 +198,18 @@ public final class PublishFlow implements AckQueue.Sink {
         }
     }
 
-    /** True if the outcome comes later. */
-    private boolean route(Publish packet, PublishRoute route, Match match) {
+    private void detectBridge(Publish packet) {
         if (isBridge == null) {
             isBridge =
                     client.isV5()
                             && (client.isBridge()
                                     || BridgeProperty.isIn(packet.message().properties()));
         }
+    }
 
+    /** True if the outcome comes later. */
+    private boolean route(Publish packet, PublishRoute route, Match match) {
+        detectBridge(packet);
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
         PublishOutcome outcome = broker.router().publish(publication(packet), match, ack);
         if (outcome != null) {

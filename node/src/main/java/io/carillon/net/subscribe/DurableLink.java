@@ -29,6 +29,7 @@ import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.ShardFeatures;
@@ -45,6 +46,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final Client client;
     private final ReceiveQuota quota;
     private final ReceivePermission permission;
+    private final boolean filtered;
     private final PoisonWatch poison;
     private final long unansweredBytesMax;
 
@@ -53,6 +55,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
 
     private final ShardFeatures features;
     private @Nullable PublishAttempt attempt;
+    private boolean relayed;
     private final int windowCeiling;
     private boolean windowAllowed;
 
@@ -85,6 +88,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.quota = quota;
         this.features = broker.features().shards();
         this.permission = new ReceivePermission(broker.access(), client.identity());
+        this.filtered = broker.access().filtersDeliveries(client.identity());
         this.poison = new PoisonWatch(connection, broker, client);
         QueueLimits limits = broker.limits().queue().of(client.principal());
         this.unansweredBytesMax = broker.limits().shareBytes(limits);
@@ -108,8 +112,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         batch.add(packet);
     }
 
-    /** A QoS 2 message of the client. */
-    public void received(Publish packet, @Nullable PublishAttempt current) {
+    /** A QoS 2 message of the client. A bridge would take 0x97 as final. */
+    public void received(Publish packet, @Nullable PublishAttempt current, boolean fromBridge) {
+        relayed = fromBridge;
         attempt = current;
         fromClient(packet);
     }
@@ -141,7 +146,13 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     /** Returns false if it has closed the connection. */
     private boolean rejected(Pubrec packet) {
         PublishOutcome outcome = OutcomeCodes.ofPeer(packet.reason(), packet.reasonString());
-        ReasonCode reason = OutcomeCodes.mqtt5(outcome, true);
+        ReasonCode reason =
+                client.isV5()
+                                && !relayed
+                                && attempt == null
+                                && DiskSpace.isShortage(outcome.cause())
+                        ? ReasonCode.QUOTA_EXCEEDED
+                        : OutcomeCodes.mqtt5(outcome, true);
         if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
             connection.close(
                     reason,
@@ -162,6 +173,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
             if (isWithholdable(packet)) {
                 withhold(packet, permission.deniedGeneration());
             } else {
+                if (filtered) {
+                    connection.count(NetCount.FILTERED);
+                }
                 drop(
                         packet,
                         NetCount.DROPPED_NOT_ALLOWED,

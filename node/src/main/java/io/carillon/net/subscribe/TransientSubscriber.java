@@ -475,6 +475,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     void dropped(Message message, QoS qos, DropListener.Cause cause) {
+        if (filtered && cause == DropListener.Cause.NOT_ALLOWED) {
+            connection.count(NetCount.FILTERED);
+        }
         connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));
         connection.count(
                 switch (cause) {

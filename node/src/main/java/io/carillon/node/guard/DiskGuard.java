@@ -34,6 +34,8 @@ public final class DiskGuard implements AutoCloseable {
     private final Path dataDir;
     private final DataVolume disk;
     private final long freeBytesMin;
+    private final boolean freeMinGiven;
+    private final UsableCapacity capacity;
     private final long totalBytes;
     private final long budgetBytes;
     private final Store store;
@@ -59,6 +61,8 @@ public final class DiskGuard implements AutoCloseable {
         this.freeBytesMin = freeBytesMin(config, disk.totalBytes());
         this.budgetBytes = config.get(StorageKeys.QUEUE_BUDGET);
         this.store = store;
+        this.freeMinGiven = config.isGiven(StorageKeys.DISK_FREE_MIN);
+        this.capacity = new UsableCapacity(disk);
         this.totalBytes = disk.totalBytes();
         this.shards = shards;
         this.readiness = readiness;
@@ -103,7 +107,13 @@ public final class DiskGuard implements AutoCloseable {
 
     /** The configured reserve, or what the store needs for its next flush if that is more. */
     public long freeBytesMin() {
-        return Math.max(freeBytesMin, Math.min(store.reserveBytes(), totalBytes / 4));
+        long needed = Math.min(store.reserveBytes(), totalBytes / 4);
+        // A configured minimum grows only with unflushed data, which needs a table and a new log.
+        return Math.max(
+                freeBytesMin,
+                freeMinGiven
+                        ? Math.min(needed, freeBytesMin + 2 * store.unflushedBytes())
+                        : needed);
     }
 
     /** 0 if it cannot be measured. Blocks on the disk. */
@@ -117,14 +127,14 @@ public final class DiskGuard implements AutoCloseable {
 
     private void measureBudget() {
         try {
+            long storeBytes = store.diskBytes();
+            long size =
+                    budgetBytes == Volume.AUTO
+                            ? capacity.sample(storeBytes, freeBytesMin())
+                            : disk.totalBytes();
             shards.diskSpace()
                     .budget()
-                    .setVolume(
-                            Volume.of(
-                                    budgetBytes,
-                                    disk.totalBytes(),
-                                    freeBytesMin,
-                                    store.diskBytes()));
+                    .setVolume(Volume.of(budgetBytes, size, freeBytesMin, storeBytes));
         } catch (IOException | StorageException e) {
             LOG.warn(
                     "cannot measure the store, so the disk budget stays as it is: {}",
@@ -170,7 +180,7 @@ public final class DiskGuard implements AutoCloseable {
         readiness.warn("disk", full == null ? null : "messages can't be stored: " + full);
         if (changed && nowLow) {
             LOG.error(
-                    "{}: rejecting messages that must be stored, and delaying QoS 2 messages, until space is"
+                    "{}: rejecting messages that must be stored until space is"
                             + " freed, unless a quorum of other nodes has space; find the largest data with carillonctl session list --sort bytes and carillonctl"
                             + " retained list --sort bytes",
                     full);
@@ -188,8 +198,11 @@ public final class DiskGuard implements AutoCloseable {
                 + " has "
                 + (free >> 20)
                 + " MiB free, less than storage.diskFreeMin ("
-                + (freeBytesMin() >> 20)
-                + " MiB)";
+                + (freeBytesMin >> 20)
+                + " MiB)"
+                + (free < freeBytesMin
+                        ? ""
+                        : " plus the space that the store needs for its next flush");
     }
 
     @Override

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Consumers can always drain it. Any thread.
  */
 public final class DiskSpace {
+    private static final String SHORTAGE = " has less free space than storage.diskFreeMin";
+
     private final DiskBudget budget = new DiskBudget();
     private volatile boolean hasRoom = true;
     private volatile Peers peers = Peers.NONE;
@@ -64,16 +66,19 @@ public final class DiskSpace {
         return disk == null ? null : Reason.DISK_FULL.because(disk);
     }
 
+    /** Recognizes a {@link #rejection} of which only the reason string is left. */
+    public static boolean isShortage(@Nullable String cause) {
+        return cause != null && cause.endsWith(SHORTAGE);
+    }
+
     /** Names this disk if it is full, or those that block a shard; otherwise null. */
     public @Nullable String fullDisk() {
         Peers elsewhere = peers;
         if (!hasRoom) {
-            return "the disk of this node has less free space than storage.diskFreeMin";
+            return "the disk of this node" + SHORTAGE;
         }
         return elsewhere.blocked().isEmpty()
                 ? null
-                : "the disk of node "
-                        + String.join(", ", elsewhere.full())
-                        + " has less free space than storage.diskFreeMin";
+                : "the disk of node " + String.join(", ", elsewhere.full()) + SHORTAGE;
     }
 }

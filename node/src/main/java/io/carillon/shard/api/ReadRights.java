@@ -33,6 +33,9 @@ public interface ReadRights {
     /** How long messages are kept after their permission was revoked. */
     long withholdMillis();
 
+    /** Whether a grant also applies to messages that were queued under unknown permissions. */
+    boolean deliversUnverified();
+
     /** Whether the client's SUBSCRIBE is granted only if it may read the whole pattern. */
     boolean grantsOnlyWhole(SessionRow session, String pattern);
 

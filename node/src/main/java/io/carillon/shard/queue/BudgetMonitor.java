@@ -3,6 +3,7 @@ package io.carillon.shard.queue;
 import io.carillon.budget.Debt;
 import io.carillon.budget.DiskBudget;
 import io.carillon.budget.Outlook;
+import io.carillon.budget.RecentPeak;
 import io.carillon.budget.ShardBudget;
 import io.carillon.budget.ShardUsage;
 import io.carillon.record.EvictedRow;
@@ -12,20 +13,21 @@ import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.Loan;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Footprint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Reports a shard's loans to the disk budget, and has those that exceed it cut back. */
 public final class BudgetMonitor {
     private static final long INTERVAL_MILLIS = 250;
     private static final int LOANS_PER_EXTRA_MILLI = 8;
     private static final int READS_PER_ROUND = 128;
-
-    /** The store returns freed space within this time. */
-    private static final long PEAK_MILLIS = 60_000;
 
     /** So many are reported one by one. The others are grouped by size, to within a sixteenth. */
     private static final int FIRST_IN_LINE = 8;
@@ -35,12 +37,10 @@ public final class BudgetMonitor {
     private final DiskBudget budget;
     private final CutBack cutBack;
     private final History history;
+    private final RecentPeak peak = new RecentPeak();
     private boolean scheduled;
     private int nextRead;
     private long sampledMillis;
-    private long peakPeriod;
-    private long peakBytes;
-    private long previousPeakBytes;
 
     /** The streams of a shard. */
     public interface History {
@@ -68,7 +68,7 @@ public final class BudgetMonitor {
         int loans = shard.loans().all().size();
         if (!scheduled
                 && (loans > 0
-                        || peakBytes + previousPeakBytes > 0
+                        || peak.bytes() > 0
                         || history.reservedBytes() > 0
                         || !history.debts().isEmpty())) {
             scheduled = true;
@@ -94,8 +94,14 @@ public final class BudgetMonitor {
         ShardUsage usage =
                 new ShardUsage(
                         shard.number(),
-                        peak(debts.stream().mapToLong(Debt::bytes).sum()),
-                        line.stream().mapToLong(each -> each.loan().shareBytes()).sum(),
+                        peak.add(debts.stream().mapToLong(Debt::bytes).sum(), shard.now()),
+                        line.stream()
+                                .mapToLong(
+                                        each ->
+                                                each.loan()
+                                                        .density
+                                                        .stored(each.loan().shareBytes()))
+                                .sum(),
                         history.reservedBytes(),
                         debts);
         ShardBudget limits = budget.update(usage);
@@ -110,9 +116,13 @@ public final class BudgetMonitor {
     /** Queues that need a read take turns. */
     private void measure() {
         int index = 0;
+        List<Loan> inTurn = new ArrayList<>();
         for (Loan loan : shard.loans().all()) {
             boolean mayRead = index >= nextRead && index < nextRead + READS_PER_ROUND;
             index++;
+            if (mayRead) {
+                inTurn.add(loan);
+            }
             Client client = shard.clients().get(loan.clientId);
             DurableSession session = client == null ? null : client.session;
             if (session == null) {
@@ -127,6 +137,35 @@ public final class BudgetMonitor {
         }
         nextRead = nextRead + READS_PER_ROUND < index ? nextRead + READS_PER_ROUND : 0;
         shard.loans().settle();
+        if (!inTurn.isEmpty()) {
+            measureDensities(inTurn);
+        }
+    }
+
+    /** A queue takes its own rows, and a part of the shard's shared blocks. */
+    private void measureDensities(List<Loan> loans) {
+        for (Loan loan : loans) {
+            loan.rows =
+                    shard.store()
+                            .footprint(
+                                    Spaces.QUEUES,
+                                    Keys.of(loan.session),
+                                    Keys.of(loan.session + 1));
+        }
+        Footprint blocks =
+                shard.store()
+                        .footprint(
+                                Spaces.MESSAGES,
+                                Keys.shard(shard.number()),
+                                Keys.shard(shard.number() + 1));
+        long shared = shard.loans().all().stream().mapToLong(Loan::sharedBytesMax).sum();
+        for (Loan loan : loans) {
+            Footprint part = blocks.times((double) loan.sharedBytesMax() / Math.max(1, shared));
+            loan.density.update(
+                    part.plus(Objects.requireNonNull(loan.rows)),
+                    loan.bytes() + loan.shareBytes(),
+                    shard.now());
+        }
     }
 
     private void measureEvicted(Loan loan) {
@@ -147,7 +186,7 @@ public final class BudgetMonitor {
         return shard.loans().all().stream()
                 .sorted(
                         Comparator.comparing(Loan::isProtected)
-                                .thenComparingLong(loan -> -loan.bytes()))
+                                .thenComparingLong(loan -> -loan.storedBytes()))
                 .map(loan -> new Sample(loan, loan.sample(millis)))
                 .toList();
     }
@@ -155,7 +194,9 @@ public final class BudgetMonitor {
     private static List<Debt> debts(List<Sample> line) {
         List<Debt> debts = new ArrayList<>();
         for (Sample next : line) {
-            boolean joins = debts.size() > FIRST_IN_LINE && isAlike(debts.getLast(), next.debt());
+            boolean joins =
+                    debts.size() > FIRST_IN_LINE
+                            && isAlike(debts.getLast().onDisk(), next.debt().onDisk());
             debts.add(joins ? debts.removeLast().plus(next.debt()) : next.debt());
         }
         return debts;
@@ -164,17 +205,6 @@ public final class BudgetMonitor {
     private static boolean isAlike(Debt group, Debt next) {
         return group.kind() == next.kind()
                 && group.averageBytes() - next.bytes() <= group.averageBytes() / 16;
-    }
-
-    private long peak(long bytes) {
-        long period = shard.now() / PEAK_MILLIS;
-        if (period != peakPeriod) {
-            peakPeriod = period;
-            previousPeakBytes = peakBytes;
-            peakBytes = 0;
-        }
-        peakBytes = Math.max(peakBytes, bytes);
-        return Math.max(peakBytes, previousPeakBytes);
     }
 
     private void apply(List<Sample> line, ShardBudget limits) {

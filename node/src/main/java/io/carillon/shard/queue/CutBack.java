@@ -45,12 +45,12 @@ final class CutBack implements NamedTask {
         this.scheduler = scheduler;
     }
 
-    /** Reduces these loans to the limit, in place of what is still pending. */
+    /** Reduces these loans to a stored size, in place of what is still pending. */
     void start(List<Loan> loans, long limitBytes) {
         cuts.clear();
         for (Loan loan : loans) {
-            if (loan.bytes() > limitBytes && loan.isReducible()) {
-                cuts.add(new Cut(loan, limitBytes));
+            if (loan.storedBytes() > limitBytes && loan.isReducible()) {
+                cuts.add(new Cut(loan, loan.density.counted(limitBytes)));
             }
         }
         schedule(0);

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
+import io.carillon.record.FormerFilters;
 import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.QueueGap;
@@ -164,7 +165,15 @@ public final class Resharder {
                     throw new StorageException(
                             "unknown kind of row; restore with the release that made the backup, or a later one",
                             null);
-            case SUBSCRIPTION, CHUNK, LOAN, GAP, JOB_FAILURES, QUEUE_STATE, ORIGIN, DERIVED -> {}
+            case SUBSCRIPTION,
+                    CHUNK,
+                    LOAN,
+                    GAP,
+                    FORMER_FILTERS,
+                    JOB_FAILURES,
+                    QUEUE_STATE,
+                    ORIGIN,
+                    DERIVED -> {}
         }
     }
 
@@ -181,6 +190,7 @@ public final class Resharder {
             case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
             case LOAN -> copySessionFeature(key, LoanRow.decode(value).encode());
             case JOB_FAILURES -> copySessionFeature(key, JobFailures.decode(value).encode());
+            case FORMER_FILTERS -> copySessionFeature(key, FormerFilters.decode(value).encode());
             case GAP -> copySessionFeature(key, QueueGap.decode(value).encode());
             case ORIGIN -> {
                 exchanges.copyOrigin(shard, key, value);

@@ -30,6 +30,7 @@ enum RowKind {
     PRESENCE,
     LOAN,
     GAP,
+    FORMER_FILTERS,
     JOB_FAILURES,
     STREAM,
     /** Counters, totals and indexes, which follow from the other rows. */
@@ -91,6 +92,7 @@ enum RowKind {
             case FeatureKeys.PRESENCE -> PRESENCE;
             case FeatureKeys.LOAN -> LOAN;
             case FeatureKeys.GAP -> GAP;
+            case FeatureKeys.FORMER_FILTERS -> FORMER_FILTERS;
             case FeatureKeys.JOB_FAILURES -> JOB_FAILURES;
             case FeatureKeys.DELAYED_COUNT,
                     FeatureKeys.DELAYED_TOTALS,

@@ -12,6 +12,7 @@ import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.retain.PrefixFilter;
 import io.carillon.retain.RetainedMessages;
+import io.carillon.retain.WaitingRetained;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.shard.api.Provenance;
@@ -22,10 +23,13 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.storage.StorageException;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class RetainedStore {
 
     private final ShardContext shard;
     private final DeduplicationTable deduplication;
+    private final WaitingRetained waiting = new WaitingRetained();
 
     private final Supplier<ShardRecord> turnRecord = this::take;
 
@@ -122,6 +127,29 @@ public final class RetainedStore {
                         });
     }
 
+    /** Lets readers see a numbered message that waits for space; false if it will not be stored. */
+    public boolean showWhileWaiting(Publication publication) {
+        try {
+            if (deduplication.isKnown(
+                            Objects.requireNonNull(publication.sequence()),
+                            DeduplicationTable.RETAINED)
+                    || deduplication.isLate(publication)
+                    || isFull(publication.message())) {
+                return false;
+            }
+        } catch (StorageException | ShardStopped _) {
+            return false; // the attempt to store it reports the error
+        }
+        waiting.add(
+                new RetainedRow(publication.message(), publication.qos(), publication.author()));
+        return true;
+    }
+
+    /** Called in the order of {@link #showWhileWaiting}. */
+    public void stopShowing(Publication publication) {
+        waiting.removeOldest(publication.message().topic());
+    }
+
     /**
      * True if a message would exceed the limits: as a further topic, or in bytes. Of what all nodes
      * may have, a node has the share of the shards that it leads.
@@ -192,7 +220,7 @@ public final class RetainedStore {
                 prefixFilter == null || prefixFilter.needsRebuild() ? buildFilter() : prefixFilter;
         BitSet hits = new BitSet(0);
         for (int i = 0; i < prefixes.length; i++) {
-            if (filter.mayContain(prefixes[i])) {
+            if (!waiting.isEmpty() || filter.mayContain(prefixes[i])) {
                 hits.set(i);
             }
         }
@@ -219,7 +247,7 @@ public final class RetainedStore {
     }
 
     public RetainedPage read(RetainedQuery query) {
-        RetainedMessages.Page page =
+        RetainedMessages.Page stored =
                 shard.ownRetained()
                         .read(
                                 query.filter(),
@@ -227,6 +255,13 @@ public final class RetainedStore {
                                 PAGE_ROWS,
                                 PAGE_BYTES,
                                 shard.clock().earliestMillis());
+        RetainedMessages.Page page =
+                waiting.merge(
+                        stored,
+                        query.filter(),
+                        query.after(),
+                        PAGE_BYTES,
+                        shard.clock().earliestMillis());
         Provenance provenance = shard.settings().features().provenance();
         return new RetainedPage(
                 provenance.isEnabled()

@@ -120,7 +120,9 @@ public final class Client implements Watcher.Party {
         if (durable == null) {
             return 0;
         }
-        return durable.bytes() + (hasDecisions() ? SessionBytes.DECISIONS_BYTES : 0);
+        return durable.bytes()
+                + (subscriber == null ? durable.accessBytes() : subscriber.access().bytes())
+                + (hasDecisions() ? SessionBytes.DECISIONS_BYTES : 0);
     }
 
     /** The last of these, newest first. */

@@ -16,12 +16,17 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what a session's events bring about for one client: appends records, and gathers
  * packets so that all of a turn leave in one call. Made per task; on the shard's loop.
  */
 public final class ClientEffects implements Effects {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
     private final ShardContext shard;
     private final Journal journal;
     private final StoredQueues queues;
@@ -114,6 +119,26 @@ public final class ClientEffects implements Effects {
     @Override
     public boolean isForfeited(Queued queued) {
         return client.subscriber != null && client.subscriber.access().isForfeited(queued);
+    }
+
+    @Override
+    public boolean isUnverified(Queued queued) {
+        return client.subscriber != null && client.subscriber.access().isUnverified(queued);
+    }
+
+    @Override
+    public void withheld(Queued queued, boolean first) {
+        metrics.queues.withheld.increment();
+        shard.decided(
+                client,
+                Objects.requireNonNull(queued.message()).topic(),
+                queued.qos(),
+                DropRecord.Reason.WITHHELD);
+        if (first) {
+            LOG.warn(
+                    "withholding queued messages from client {}: there is no record that it could ever read them; they are kept for acl.withholdTimeout; to deliver them, grant the permission and set acl.deliverUnverified",
+                    client.id);
+        }
     }
 
     /** Hands the packets gathered so far to the connection. */

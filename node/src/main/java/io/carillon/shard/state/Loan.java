@@ -1,10 +1,13 @@
 package io.carillon.shard.state;
 
 import io.carillon.budget.Debt;
+import io.carillon.budget.Density;
 import io.carillon.record.LoanRow;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
+import io.carillon.storage.Footprint;
+import org.jspecify.annotations.Nullable;
 
 /** The part of one queue that exceeds its guaranteed share. On the shard's loop. */
 public final class Loan {
@@ -16,6 +19,11 @@ public final class Loan {
 
     public final long session;
     public final String clientId;
+
+    public final Density density = new Density();
+
+    /** The queue's own rows, without shared blocks; null until they are measured. */
+    public @Nullable Footprint rows;
 
     private final long sinceMillis;
 
@@ -35,6 +43,16 @@ public final class Loan {
 
     public long bytes() {
         return bytes;
+    }
+
+    /** 0 until it is measured, so that a new leader cuts nothing on a guess. */
+    public long storedBytes() {
+        return rows == null ? 0 : density.stored(bytes);
+    }
+
+    /** The counted bytes that its own rows do not explain, and that may be in shared blocks. */
+    public long sharedBytesMax() {
+        return Math.max(0, bytes + shareBytes - (rows == null ? 0 : rows.bytes()));
     }
 
     /** The rest of the queue. */
@@ -105,6 +123,7 @@ public final class Loan {
                 sinceMillis,
                 1,
                 bytes,
-                Math.round(growthPerSecond));
+                Math.round(growthPerSecond),
+                storedBytes());
     }
 }

@@ -12,6 +12,7 @@ import io.carillon.record.AccessPeriod;
 import io.carillon.record.Queued;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
+import io.carillon.session.SessionBytes;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReadRights;
 import io.carillon.topic.TopicScope;
@@ -19,6 +20,7 @@ import io.carillon.topic.TopicSets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadAccess {
     private static final long STALE = -1;
+    private static final int FORMER_FILTERS_MAX = 256;
+    private static final long FOREVER_MILLIS = Long.MAX_VALUE / 2;
 
     /** How a client stands to a topic. */
     public enum Verdict {
@@ -45,6 +49,10 @@ public final class ReadAccess {
     /** By filter, without the unrestricted ones. Shared groups read it on any thread. */
     private volatile Map<String, ReadHistory> histories = Map.of();
 
+    /** The histories that have outlived their subscriptions; null until they are read. */
+    private @Nullable Map<String, List<AccessPeriod>> former;
+
+    private long historyBytes;
     private ReadRights.@Nullable Permissions permissions;
     private long generation = STALE;
 
@@ -74,7 +82,11 @@ public final class ReadAccess {
         known |= session.subscriptions().isEmpty();
         follow(rights);
         String pattern = filter.pattern();
-        if (!rights.restricts()
+        ReadHistory earlier = histories.get(filter.text());
+        if (earlier != null && isFormer(filter.text())) {
+            saveFormer(filter.text(), null);
+            put(filter.text(), earlier);
+        } else if (!rights.restricts()
                 || StreamFilter.hasPrefix(filter)
                 || (byClient && rights.grantsOnlyWhole(session.row(), pattern))) {
             put(filter.text(), ReadHistory.starting(pattern, TopicScope.ALL, 0));
@@ -91,10 +103,56 @@ public final class ReadAccess {
         }
     }
 
-    public void unsubscribed(String filter) {
-        if (histories.containsKey(filter)) {
-            histories.remove(filter);
+    /** Call before the session loses a filter. Its history stays while messages depend on it. */
+    public void unsubscribing(String filter) {
+        if (rights == null || !session.subscriptions().containsKey(filter)) {
+            return;
         }
+        follow(rights);
+        ReadHistory history = histories.get(filter);
+        if (history != null
+                && (history.hasChanged() || history.endsWith(null))
+                && former().size() < FORMER_FILTERS_MAX) {
+            saveFormer(filter, history);
+        } else {
+            remember(filter, null);
+        }
+    }
+
+    private boolean isFormer(String filter) {
+        return former != null && former.containsKey(filter);
+    }
+
+    private Map<String, List<AccessPeriod>> former() {
+        if (former == null) {
+            FormerFilterRow row = new FormerFilterRow(session.row().session());
+            former = row.read(shard);
+            // Without an ACL, a new subscription does not read the row.
+            if (!former.isEmpty()
+                    && former.keySet().removeIf(session.subscriptions()::containsKey)) {
+                row.write(shard, former);
+            }
+            former.forEach(this::restore);
+        }
+        return former;
+    }
+
+    /** Null forgets the history. */
+    private void saveFormer(String filter, @Nullable ReadHistory history) {
+        Map<String, List<AccessPeriod>> next = new TreeMap<>(former());
+        next.compute(
+                filter,
+                (_, _) -> history == null || history.isUnrestricted() ? null : history.stored());
+        former = next;
+        remember(filter, history);
+        if (isStored()) {
+            new FormerFilterRow(session.row().session()).write(shard, next);
+        }
+    }
+
+    /** The memory of the histories, whether or not they have been parsed. */
+    long bytes() {
+        return Math.max(historyBytes, session.accessBytes());
     }
 
     /** The session has another login, token or owner. */
@@ -112,7 +170,10 @@ public final class ReadAccess {
         }
         if (permissions == null
                 || !permissions.isCurrent()
-                || (session.access() == null && isRestricted() && isStored())) {
+                || (session.access() == null
+                        && isRestricted()
+                        && isStored()
+                        && !session.subscriptions().isEmpty())) {
             generation = STALE;
         }
         follow(rights);
@@ -127,6 +188,9 @@ public final class ReadAccess {
         generation = now;
         restore();
         boolean needed = acl.restricts() || isRestricted();
+        if (needed) {
+            var _ = former();
+        }
         permissions = needed ? acl.cached(session.row()) : null;
         unchecked = needed && permissions == null;
         if (permissions != null) {
@@ -138,16 +202,28 @@ public final class ReadAccess {
         Map<String, List<AccessPeriod>> stored = session.access();
         if (!known && stored != null) {
             known = true;
-            stored.forEach(
-                    (filter, periods) ->
-                            remember(
-                                    filter,
-                                    ReadHistory.restored(
-                                            TopicFilter.of(filter).pattern(), periods)));
+            stored.forEach(this::restore);
             if (isRestricted()) {
                 changed();
             }
+        } else if (!known) {
+            shard.unstoredHistories()
+                    .remove(session.row().session())
+                    .forEach(
+                            (filter, history) -> {
+                                if (session.subscriptions().containsKey(filter)) {
+                                    known = true;
+                                    remember(filter, history);
+                                }
+                            });
+            if (known) {
+                changed();
+            }
         }
+    }
+
+    private void restore(String filter, List<AccessPeriod> periods) {
+        remember(filter, ReadHistory.restored(TopicFilter.of(filter).pattern(), periods));
     }
 
     private void apply(ReadRights.Permissions current) {
@@ -162,17 +238,25 @@ public final class ReadAccess {
             }
             ReadHistory history = histories.get(filter.text());
             if (history == null) {
-                TopicScope former =
-                        estimate ? current.formerlyReadable(filter.pattern()) : TopicScope.ALL;
                 history =
-                        ReadHistory.starting(
-                                filter.pattern(), former, former.isAll() ? 0 : estimatedFromSeq());
+                        initial(
+                                filter.pattern(),
+                                estimate
+                                        ? current.formerlyReadable(filter.pattern())
+                                        : TopicScope.ALL);
             }
             TopicScope scope = current.readable(filter.pattern());
             if (estimate || storeAll || !history.endsWith(scope)) {
                 changed |= !history.isUnrestricted() || !scope.isAll();
-                ReadHistory next = then(history, scope);
-                save(filter.text(), storeAll ? next.coveringBacklog() : next);
+                save(filter.text(), then(history, scope));
+            }
+        }
+        for (String filter : former().keySet()) {
+            ReadHistory history = Objects.requireNonNull(histories.get(filter));
+            TopicScope scope = current.readable(history.pattern());
+            if (storeAll || !history.endsWith(scope)) {
+                changed |= !history.endsWith(scope);
+                save(filter, then(history, scope));
             }
         }
         if (changed) {
@@ -180,14 +264,14 @@ public final class ReadAccess {
         }
     }
 
-    /**
-     * While histories cannot be stored, a restart hides a revocation. So the estimate then spares a
-     * backlog of which no connection has denied anything, until the upgrade is finalized.
-     */
-    private long estimatedFromSeq() {
-        return isStored() || session.outbox().size().withheld() > 0
-                ? 0
-                : Math.min(uncheckedSeq, session.outbox().endSeq());
+    /** Without a record, a lost permission looks like one that was never granted. */
+    private ReadHistory initial(String pattern, TopicScope estimate) {
+        if (estimate.isAll() || session.outbox().size().messages() == 0) {
+            return ReadHistory.starting(pattern, estimate, 0);
+        }
+        long endSeq = Math.min(uncheckedSeq, session.outbox().endSeq());
+        return ReadHistory.estimated(
+                pattern, estimate, new ReadHistory.Backlog(endSeq, shard.clock().earliestMillis()));
     }
 
     private ReadHistory then(ReadHistory history, @Nullable TopicScope scope) {
@@ -197,6 +281,12 @@ public final class ReadAccess {
     }
 
     private void changed() {
+        if (session.access() != null) {
+            shard.unstoredHistories().remove(session.row().session());
+        } else if (histories.values().stream().anyMatch(each -> each.backlog() != null)) {
+            shard.unstoredHistories().keep(session.row().session(), histories);
+        }
+        shard.sessionQuota().count(queue.client());
         unreadable = null;
         shard.trie().scopesChanged(queue, session.subscriptions().values());
     }
@@ -205,15 +295,18 @@ public final class ReadAccess {
         return shard.settings().features().allows(Capability.READ_SCOPES);
     }
 
-    private void remember(String filter, ReadHistory history) {
-        if (history.isUnrestricted()) {
-            unsubscribed(filter);
-            return;
+    private void remember(String filter, @Nullable ReadHistory history) {
+        ReadHistory before = histories.get(filter);
+        if (history != null && !history.isUnrestricted()) {
+            if (histories.isEmpty()) {
+                histories = new ConcurrentHashMap<>(2);
+            }
+            histories.put(filter, history);
+            historyBytes += SessionBytes.ofHistory(history.stored());
+        } else if (before != null) {
+            histories.remove(filter);
         }
-        if (histories.isEmpty()) {
-            histories = new ConcurrentHashMap<>(2);
-        }
-        histories.put(filter, history);
+        historyBytes -= before == null ? 0 : SessionBytes.ofHistory(before.stored());
     }
 
     private void put(String filter, ReadHistory history) {
@@ -228,6 +321,10 @@ public final class ReadAccess {
      * The row joins the next record, so it is durable with the first message that depends on it.
      */
     private void save(String filter, ReadHistory history) {
+        if (isFormer(filter)) {
+            saveFormer(filter, history);
+            return;
+        }
         remember(filter, history);
         if (isStored() && (session.access() != null || permissions != null)) {
             session.setAccess(filter, stored(history));
@@ -263,7 +360,9 @@ public final class ReadAccess {
         if (mayRead(topic)) {
             return Verdict.READABLE;
         }
-        return isForfeited(topic, session.outbox().endSeq()) ? Verdict.DENIED : Verdict.WITHHELD;
+        return isUncovered(topic, session.outbox().endSeq(), withholdMillis())
+                ? Verdict.DENIED
+                : Verdict.WITHHELD;
     }
 
     /**
@@ -288,6 +387,9 @@ public final class ReadAccess {
             return true;
         }
         shard.metrics().queues.withheldDropped.increment();
+        if (verdict == Verdict.DENIED) {
+            shard.metrics().queues.filtered.increment();
+        }
         shard.decided(queue.client(), message.topic(), qos, DropRecord.Reason.NOT_ALLOWED);
         return false;
     }
@@ -311,21 +413,45 @@ public final class ReadAccess {
 
     /** True if the client never had the permission for this entry, or lost it too long ago. */
     public boolean isForfeited(Queued entry) {
+        return isUncovered(entry) && !isInBacklog(entry);
+    }
+
+    /**
+     * True if it is unknown whether the client ever had the permission: it is kept, but not sent.
+     */
+    public boolean isUnverified(Queued entry) {
+        return isRestricted()
+                && isInBacklog(entry)
+                && isUncovered(entry)
+                && !Objects.requireNonNull(rights).deliversUnverified()
+                && shard.settings().features().allows(Capability.WITHHELD_MESSAGES);
+    }
+
+    private boolean isInBacklog(Queued entry) {
+        long millis = shard.clock().earliestMillis() - keepMillis();
+        for (ReadHistory history : histories.values()) {
+            if (history.isInBacklog(entry.seq(), millis)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether no past or present permission entitles the client to the entry. */
+    private boolean isUncovered(Queued entry) {
         Message message = entry.message();
         return isRestricted()
                 && message != null
-                && isForfeited(message.topic(), entry.seq())
+                && isUncovered(message.topic(), entry.seq(), keepMillis())
                 && !hasUnrestrictedFilter(message.topic(), true);
     }
 
-    private boolean isForfeited(Topic topic, long seq) {
+    private boolean isUncovered(Topic topic, long seq, long timeoutMillis) {
         boolean forfeited = false;
         for (ReadHistory history : histories.values()) {
             // Earlier entries came through another subscription.
             if (history.matches(topic) && seq >= history.periods().getFirst().fromSeq()) {
-                if (seq
-                        >= history.keptFrom(
-                                topic, shard.clock().earliestMillis(), withholdMillis())) {
+                if (seq >= history.keptFrom(topic, shard.clock().earliestMillis(), timeoutMillis)) {
                     return false;
                 }
                 forfeited = true;
@@ -354,22 +480,34 @@ public final class ReadAccess {
     }
 
     boolean hasChanged() {
-        return histories.values().stream().anyMatch(each -> each.periods().size() > 1);
+        return histories.values().stream().anyMatch(ReadHistory::hasChanged);
     }
 
     /** Whether the timeout has passed for a former permission. */
     boolean hasTimedOut(long nowMillis) {
         return histories.values().stream()
-                .anyMatch(each -> each.hasPeriodEndedBy(nowMillis - withholdMillis()));
+                .anyMatch(each -> each.hasPeriodEndedBy(nowMillis - keepMillis()));
     }
 
     /** All messages that were forfeited at that time are gone. */
     void swept(long millis) {
         if (hasTimedOut(millis)) {
             histories.forEach(
-                    (filter, history) -> save(filter, history.since(millis - withholdMillis())));
+                    (filter, history) -> save(filter, history.since(millis - keepMillis())));
             shard.trie().scopesChanged(queue, session.subscriptions().values());
         }
+        histories.forEach(
+                (filter, history) -> {
+                    if (isFormer(filter) && !history.hasChanged() && !history.endsWith(null)) {
+                        saveFormer(filter, null);
+                    }
+                });
+        shard.sessionQuota().count(queue.client());
+    }
+
+    /** After the timeout a protected queue takes no more withheld messages, but loses none. */
+    private long keepMillis() {
+        return queue.isProtected() ? FOREVER_MILLIS : withholdMillis();
     }
 
     private long withholdMillis() {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a client could read of one subscription over time. Immutable. */
-record ReadHistory(String pattern, List<Period> periods) {
+record ReadHistory(String pattern, List<Period> periods, @Nullable Backlog backlog) {
     static final long NEVER = Long.MAX_VALUE;
     private static final int PERIODS_MAX = 8;
 
@@ -22,14 +22,24 @@ record ReadHistory(String pattern, List<Period> periods) {
         }
     }
 
+    /** The entries that were queued before the history began, for which it is only an estimate. */
+    record Backlog(long endSeq, long foundMillis) {}
+
     static ReadHistory starting(String pattern, @Nullable TopicScope scope, long seq) {
-        return new ReadHistory(pattern, List.of(new Period(scope, seq, 0)));
+        return new ReadHistory(pattern, List.of(new Period(scope, seq, 0)), null);
+    }
+
+    static ReadHistory estimated(String pattern, TopicScope scope, Backlog backlog) {
+        return new ReadHistory(pattern, List.of(new Period(scope, 0, 0)), backlog);
     }
 
     static ReadHistory restored(String pattern, List<AccessPeriod> stored) {
+        AccessPeriod first = stored.getFirst();
+        boolean hasBacklog = stored.size() > 1 && first.scope() == null;
         return new ReadHistory(
                 pattern,
                 stored.stream()
+                        .skip(hasBacklog ? 1 : 0)
                         .map(
                                 each ->
                                         new Period(
@@ -38,18 +48,30 @@ record ReadHistory(String pattern, List<Period> periods) {
                                                         : TopicScope.decode(each.scope()),
                                                 each.fromSeq(),
                                                 each.fromMillis()))
-                        .toList());
+                        .toList(),
+                hasBacklog ? new Backlog(first.fromSeq(), first.fromMillis()) : null);
     }
 
+    /** A backlog comes first, as a period without a scope that has the position of its end. */
     List<AccessPeriod> stored() {
-        return periods.stream()
-                .map(
-                        each ->
-                                new AccessPeriod(
-                                        each.scope == null ? null : each.scope.encode(),
-                                        each.fromSeq,
-                                        each.fromMillis))
+        return Stream.concat(
+                        Stream.ofNullable(backlog)
+                                .map(it -> new AccessPeriod(null, it.endSeq, it.foundMillis)),
+                        periods.stream()
+                                .map(
+                                        each ->
+                                                new AccessPeriod(
+                                                        each.scope == null
+                                                                ? null
+                                                                : each.scope.encode(),
+                                                        each.fromSeq,
+                                                        each.fromMillis)))
                 .toList();
+    }
+
+    /** False if the current permissions apply to all entries. */
+    boolean hasChanged() {
+        return periods.size() > 1 || backlog != null;
     }
 
     /** True if the client could always read everything. */
@@ -91,17 +113,12 @@ record ReadHistory(String pattern, List<Period> periods) {
                     TopicScope.union(Stream.of(oldest, next.getFirst()).map(Period::scopeOrAll));
             next.set(0, new Period(both, oldest.fromSeq, oldest.fromMillis));
         }
-        return new ReadHistory(pattern, List.copyOf(next));
+        return new ReadHistory(pattern, List.copyOf(next), backlog);
     }
 
-    /** Extends it to earlier entries, which stay only if some period allows their topic. */
-    ReadHistory coveringBacklog() {
-        if (periods.getFirst().fromSeq == 0) {
-            return this;
-        }
-        List<Period> all = new ArrayList<>(periods);
-        all.set(0, new Period(TopicScope.union(periods.stream().map(Period::scopeOrAll)), 0, 0));
-        return new ReadHistory(pattern, List.copyOf(all));
+    /** Whether the entry is part of a backlog that was found after that time. */
+    boolean isInBacklog(long seq, long millis) {
+        return backlog != null && seq < backlog.endSeq && backlog.foundMillis > millis;
     }
 
     /** The position from which messages of a topic are kept, or {@link #NEVER}. */
@@ -123,6 +140,9 @@ record ReadHistory(String pattern, List<Period> periods) {
     }
 
     boolean hasPeriodEndedBy(long millis) {
+        if (backlog != null) {
+            return backlog.foundMillis <= millis;
+        }
         return periods.size() > 1
                 && periods.get(1).scope != null
                 && periods.get(1).fromMillis <= millis;
@@ -133,9 +153,12 @@ record ReadHistory(String pattern, List<Period> periods) {
         if (!hasPeriodEndedBy(millis)) {
             return this;
         }
+        if (backlog != null) {
+            return new ReadHistory(pattern, periods, null).since(millis);
+        }
         List<Period> rest = new ArrayList<>(periods);
         long fromSeq = rest.removeFirst().fromSeq;
         rest.set(0, new Period(rest.getFirst().scope, fromSeq, 0));
-        return new ReadHistory(pattern, List.copyOf(rest)).since(millis);
+        return new ReadHistory(pattern, List.copyOf(rest), null).since(millis);
     }
 }

@@ -65,6 +65,7 @@ public record ShardContext(
         DiskSpace diskSpace,
         PublishRights rights,
         ReviewRequests reviews,
+        UnstoredHistories unstoredHistories,
         Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,
@@ -134,6 +135,7 @@ public record ShardContext(
         journal.flush();
         journal.append(new StateReader(number, store).removal(session));
         queues.forget(session);
+        unstoredHistories.remove(session);
     }
 
     /**

@@ -106,7 +106,10 @@ public final class UnreadableMessages {
         boolean skipped = sweep.skipped;
         for (Queued entry : page) {
             boolean forfeited = queue.access().isForfeited(entry);
-            boolean movable = entry.sharedFilter() != null && (forfeited || isDenied(entry));
+            boolean movable =
+                    entry.sharedFilter() != null
+                            && !queue.access().isUnverified(entry)
+                            && (forfeited || isDenied(entry));
             if (movable
                     && isRemovable(entry)
                     && reassign.test(
@@ -133,7 +136,8 @@ public final class UnreadableMessages {
 
     private boolean isDenied(Queued entry) {
         Message message = entry.message();
-        return message != null && !queue.access().mayRead(message.topic());
+        return message != null
+                && (!queue.access().mayRead(message.topic()) || queue.access().isUnverified(entry));
     }
 
     /** Never one that is in flight, or that the client may have at QoS 2. */

@@ -53,6 +53,9 @@ public record FeatureKeys(int shard) {
     /** Session number → {@link QueueGap}; from feature level 3 on. */
     public static final char GAP = 'g';
 
+    /** Session number → {@link io.carillon.record.FormerFilters}; from feature level 4 on. */
+    public static final char FORMER_FILTERS = 'a';
+
     /** Session number, position → {@link JobFailures}; from feature level 3 on. */
     public static final char JOB_FAILURES = 'j';
 

@@ -89,6 +89,7 @@ public final class StateWriter {
         batch.delete(Spaces.SESSIONS, from);
         batch.delete(Spaces.QUEUE_STATES, from);
         batch.delete(Spaces.COUNTERS, new FeatureKeys(shard).key(FeatureKeys.GAP, from));
+        batch.delete(Spaces.COUNTERS, new FeatureKeys(shard).key(FeatureKeys.FORMER_FILTERS, from));
         List<ShardRecord.RowChange> rows = removed.rows();
         if (rows == null) {
             batch.deleteRange(Spaces.SUBSCRIPTIONS, from, to);

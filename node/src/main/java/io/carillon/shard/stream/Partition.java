@@ -1,5 +1,6 @@
 package io.carillon.shard.stream;
 
+import io.carillon.budget.Density;
 import io.carillon.metadata.Capability;
 import io.carillon.record.Principal;
 import io.carillon.record.ShardRecord.RowChange;
@@ -7,7 +8,9 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Spaces;
 import io.carillon.shard.store.StreamKeys;
+import io.carillon.storage.Footprint;
 import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamEntry;
 import java.util.ArrayList;
@@ -24,6 +27,8 @@ final class Partition {
     /** Reading one message loads its whole chunk. */
     private static final int CHUNK_BYTES_MAX = 8 << 10;
 
+    private static final long MEASURE_MILLIS = 1_000;
+
     /** Bounds what a new leader replays. */
     private static final long TAIL_BYTES_MAX = 4 << 20;
 
@@ -37,6 +42,8 @@ final class Partition {
     private final Consumer<Partition> onChange;
     private final List<StreamEntry> chunk = new ArrayList<>();
     private final List<RowChange> rows = new ArrayList<>();
+    private final Density density = new Density();
+    private long measuredMillis;
     private long chunkBytes;
     private long tailBytes;
     private long oldestMillis;
@@ -75,6 +82,23 @@ final class Partition {
     /** Null before the first message. Any thread. */
     @Nullable PartitionStats stats() {
         return stats;
+    }
+
+    /** Estimates the disk space of its messages and their index. */
+    long storedBytes() {
+        if (Math.abs(shard.now() - measuredMillis) >= MEASURE_MILLIS) {
+            measuredMillis = shard.now();
+            Footprint messages = footprint(StreamKeys.LOG, keys.log(state.head));
+            density.update(
+                    messages.plus(footprint(StreamKeys.INDEX, keys.key(StreamKeys.INDEX, ""))),
+                    state.bytes,
+                    shard.now());
+        }
+        return density.stored(state.bytes);
+    }
+
+    private Footprint footprint(char kind, byte[] from) {
+        return shard.store().footprint(Spaces.COUNTERS, from, keys.end(kind, ""));
     }
 
     long oldestMillis() {

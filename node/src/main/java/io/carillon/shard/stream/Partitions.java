@@ -84,6 +84,11 @@ final class Partitions {
         return current().values();
     }
 
+    /** Reads nothing, so it is empty after a failure. */
+    Collection<Partition> loaded() {
+        return loaded.values();
+    }
+
     /** One that is not stored is empty, and is kept only if a message is appended. */
     Partition get(PartitionId id) {
         Partition partition = current().get(id);

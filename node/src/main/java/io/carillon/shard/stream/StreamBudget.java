@@ -79,14 +79,25 @@ final class StreamBudget implements BudgetMonitor.History {
     @Override
     public List<Debt> debts() {
         Map<StreamId, Long> sizes = new HashMap<>();
-        for (PartitionStats each : partitions.stats()) {
-            if (each.bytes() > 0 && !catalog.isDeleted(each.stream())) {
-                sizes.merge(each.stream(), each.bytes(), Long::sum);
+        Map<StreamId, Long> stored = new HashMap<>();
+        for (Partition each : partitions.loaded()) {
+            StreamId stream = each.state.id.stream();
+            if (each.state.bytes > 0 && !catalog.isDeleted(stream)) {
+                sizes.merge(stream, each.state.bytes, Long::sum);
+                stored.merge(stream, each.storedBytes(), Long::sum);
             }
         }
         List<Debt> debts = new ArrayList<>();
         sizes.forEach(
-                (stream, bytes) -> debts.add(new Debt(kind(stream), stream.key(), 1, bytes, 0)));
+                (stream, bytes) ->
+                        debts.add(
+                                new Debt(
+                                        kind(stream),
+                                        stream.key(),
+                                        1,
+                                        bytes,
+                                        0,
+                                        stored.getOrDefault(stream, bytes))));
         return debts;
     }
 

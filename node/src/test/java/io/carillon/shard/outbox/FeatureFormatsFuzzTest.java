@@ -17,7 +17,9 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.AccessPeriod;
 import io.carillon.record.Author;
+import io.carillon.record.FormerFilters;
 import io.carillon.record.JobFailures;
 import io.carillon.record.LoanRow;
 import io.carillon.record.PendingMessage;
@@ -28,6 +30,7 @@ import io.carillon.shard.api.JobReport;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +47,7 @@ class FeatureFormatsFuzzTest {
                 "999999999999999999.9".getBytes(UTF_8),
                 new LoanRow("c", 5).encode(),
                 new QueueGap(1, 2, 3).encode(),
+                new FormerFilters(Map.of("a/#", List.of(new AccessPeriod("a/b", 1, 2)))).encode(),
                 new JobFailures(1, 2, true, "why").encode(),
                 new BudgetReport(
                                 new Volume(1, 2, 3, true),
@@ -77,6 +81,7 @@ class FeatureFormatsFuzzTest {
                     text(new String(data, UTF_8));
                     row(data, LoanRow::decode, LoanRow::encode);
                     row(data, QueueGap::decode, QueueGap::encode);
+                    row(data, FormerFilters::decode, FormerFilters::encode);
                     row(data, JobFailures::decode, JobFailures::encode);
                     report(data);
                     row(data, PresenceRow::decode, PresenceRow::encode);

@@ -16,6 +16,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
@@ -80,6 +82,18 @@ final class AccessBench {
             return this;
         }
 
+        Reader subscribe(String filter) {
+            wire.send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            run(300);
+            return this;
+        }
+
+        Reader unsubscribe(String filter) {
+            wire.send(new Unsubscribe(2, List.of(filter), UserProperties.NONE));
+            run(300);
+            return this;
+        }
+
         /** Waits long enough for an eviction. */
         Reader disconnect() {
             wire.close();
@@ -110,12 +124,7 @@ final class AccessBench {
 
     Reader subscribe(String id, boolean clean, String filter) {
         readers.add(new Reader(id, clean));
-        readers.getLast()
-                .connect()
-                .wire
-                .send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
-        run(300);
-        return readers.getLast();
+        return readers.getLast().connect().subscribe(filter);
     }
 
     /** Replaces what a user may read besides {@code t/USER}. */

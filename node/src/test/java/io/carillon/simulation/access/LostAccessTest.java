@@ -1,12 +1,14 @@
 package io.carillon.simulation.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.simulation.access.AccessBench.Reader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,25 +94,116 @@ final class LostAccessTest {
         apps.forEach(app -> assertEquals(owed, app.connect().got));
     }
 
-    @Test
-    void finalizingDropsOnlyTheBacklogWithoutAKnownPermission() throws IOException {
+    @ParameterizedTest
+    @CsvSource({
+        "false,1000,true",
+        "false,0,true",
+        "true,1000,true",
+        "true,0,true",
+        "true,1000,false"
+    })
+    void aBacklogWithoutARecordIsKeptButNotRevealed(boolean finalized, int loaded, boolean released)
+            throws IOException {
         AccessBench bench =
                 new AccessBench(
-                        directory, false, Map.of(LOADED, 1000, "node.initialFeatureLevel", 3));
+                        directory,
+                        false,
+                        Map.of(
+                                LOADED,
+                                1000,
+                                "node.initialFeatureLevel",
+                                3,
+                                "acl.withholdTimeout",
+                                "1m"));
         bench.allow("ann", "t/#");
         Reader ann = bench.subscribe("ann", false, "t/#").disconnect();
-        List<Integer> owed = bench.publish(3, "t/ann", "t/unknown");
-        owed.addAll(bench.publish(3, "t/restored"));
-        // Like 0.2.0, this leaves a backlog without a record of past permissions.
         bench.allow("ann");
+        List<Integer> unverified = bench.publish(3, "t/unknown");
+        ann.connect().disconnect();
+        unverified.addAll(bench.publish(600, "t/unknown"));
+        List<Integer> owed = bench.publish(3, "t/ann");
+        // Like 0.2.0, this leaves a backlog without a record of past permissions.
+        bench.nodes.machine(0).set(LOADED, Integer.toString(loaded));
         bench.crashLeaderOf("ann");
         bench.run(5_000);
-        bench.allow("ann", "t/restored");
-
-        bench.finalizeUpgrade();
+        if (finalized) {
+            bench.finalizeUpgrade();
+            bench.crashLeaderOf("ann");
+        }
         bench.allow("ann", "t/#");
+        owed.addAll(bench.publish(3, "t/unknown"));
+        assertEquals(owed, ann.connect().disconnect().got);
+        assertEquals(owed, ann.connect().disconnect().got);
 
+        if (released) {
+            owed.addAll(unverified);
+        } else {
+            bench.run(60_000);
+            assertEquals(unverified.size(), bench.total(metrics -> metrics.queues.withheldDropped));
+        }
+        bench.nodes.machine(0).set("acl.deliverUnverified", "true");
+        bench.crashLeaderOf("ann");
+        ann.connect();
+        bench.run(3_000);
+        assertEquals(owed, ann.got);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false,1000", "false,true,0", "true,false,0", "true,true,1000"})
+    void theHistoryOutlivesAnUnsubscribe(boolean again, boolean late, int loaded)
+            throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory, false, Map.of(LOADED, loaded, "acl.withholdTimeout", "40s"));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, "t/#");
+        bench.allow("ann");
+        List<Integer> lost = bench.publish(3, "t/lost");
+        ann.unsubscribe("t/#").disconnect();
+        bench.crashLeaderOf("ann");
+        if (again) {
+            ann.connect().subscribe("t/#").disconnect();
+            lost.addAll(bench.publish(3, "t/lost"));
+        }
+        bench.run(late ? 40_000 : 0);
+        bench.allow("ann", "t/#");
+        assertEquals(late ? List.of() : lost, ann.connect().got);
+    }
+
+    @Test
+    void theTimeoutDeletesNothingFromAProtectedQueue() throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        false,
+                        Map.of(
+                                "acl.withholdTimeout",
+                                "10s",
+                                "classes.c.users",
+                                "ann",
+                                "classes.c.whenFull",
+                                "slow"));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, "t/#").disconnect();
+        List<Integer> owed = bench.publish(3, "t/lost");
+        bench.allow("ann");
+        owed.addAll(bench.publish(3, "t/lost"));
+        bench.run(20_000);
+        bench.publish(3, "t/lost");
+        bench.allow("ann", "t/#");
         assertEquals(owed, ann.connect().got);
+    }
+
+    @Test
+    void historiesCountAsSessionMemoryAndFilteringIsCountedApart() throws IOException {
+        AccessBench bench = new AccessBench(directory, false, Map.of(LOADED, 1000));
+        bench.subscribe("ann", false, "t/#");
+        AtomicLong bytes = bench.nodes.node(0).shards().metrics().sessionBytes;
+        long before = bytes.get();
+        bench.allow("ann", "t/" + "x".repeat(200));
+        assertTrue(bytes.get() > before + 200);
+        bench.publish(3, "t/never");
+        assertEquals(3, bench.total(metrics -> metrics.queues.filtered));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.carillon.storage.overlay;
 
 import io.carillon.storage.Cursor;
+import io.carillon.storage.Footprint;
 import io.carillon.storage.Space;
 import io.carillon.storage.StoreView;
 import java.util.ArrayDeque;
@@ -36,6 +37,11 @@ public final class Overlay implements StoreView {
 
     public Overlay(StoreView below) {
         this.below = below;
+    }
+
+    @Override
+    public Footprint footprint(Space space, byte[] from, byte[] to) {
+        return below.footprint(space, from, to);
     }
 
     /** The newest value of the key, or null; the caller's own copy. */

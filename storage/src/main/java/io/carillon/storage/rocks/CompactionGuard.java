@@ -18,11 +18,14 @@ public final class CompactionGuard {
     private static final long INTERVAL_MILLIS_MAX = 1_000;
     private static final long PAUSE_MILLIS = 20_000;
 
+    /** What a compaction may always use, because it may be the only way to free space. */
+    private static final long WORKING_BYTES = 16L << 20;
+
     private final RocksStore store;
     private final LongSupplier freeBytes;
     private long idleFreeBytes;
     private long errors;
-    private boolean paused;
+    private long pauseLeftMillis;
 
     CompactionGuard(RocksStore store, LongSupplier freeBytes) {
         this.store = store;
@@ -40,28 +43,54 @@ public final class CompactionGuard {
     /** Returns the milliseconds until the next check. */
     long check(boolean compacting) {
         long free = freeBytes.getAsLong();
-        if (paused || !compacting) {
+        if (!compacting) {
             idleFreeBytes = free;
         }
-        // Inside the reserve already, a compaction may be the only way to free space.
-        long floor = Math.min(store.reserveBytes(), idleFreeBytes / 3);
-        if (paused) {
-            paused = false;
-            errors = store.backgroundErrors();
-            store.pauseCompactions(false);
-        } else if ((compacting && free <= floor) || store.backgroundErrors() > errors) {
-            paused = true;
-            store.pauseCompactions(true);
-            LOG.warn(
-                    "postponing compactions, because one has failed or would fill the disk of {}; check its free space",
-                    store.dataDir());
-            // An abort can come too late.
-            if (store.backgroundErrors() > errors && store.canFlush(freeBytes.getAsLong())) {
-                store.unblockCompactions();
+        long floor = floorBytes();
+        long interval =
+                Math.clamp(
+                        (free - floor) / BYTES_PER_MILLI, INTERVAL_MILLIS_MIN, INTERVAL_MILLIS_MAX);
+        // Manual compactions run during a pause, so the checks continue.
+        if ((compacting && free <= floor)
+                || (pauseLeftMillis <= 0 && store.backgroundErrors() > errors)) {
+            pause();
+        } else if (pauseLeftMillis > 0) {
+            pauseLeftMillis -= interval;
+            if (pauseLeftMillis <= 0) {
+                errors = store.backgroundErrors();
+                store.pauseCompactions(false);
             }
-            return PAUSE_MILLIS;
         }
-        return Math.clamp(
-                (free - floor) / BYTES_PER_MILLI, INTERVAL_MILLIS_MIN, INTERVAL_MILLIS_MAX);
+        return interval;
+    }
+
+    /** The reserve, less what a compaction needs to make any progress close to it. */
+    private long floorBytes() {
+        return Math.min(
+                store.reserveBytes(),
+                Math.max(
+                        idleFreeBytes / 3,
+                        Math.min(
+                                idleFreeBytes - WORKING_BYTES,
+                                store.unflushedBytes() + WORKING_BYTES)));
+    }
+
+    private void pause() {
+        store.pauseCompactions(true);
+        idleFreeBytes = freeBytes.getAsLong();
+        if (pauseLeftMillis > 0) {
+            return;
+        }
+        pauseLeftMillis = PAUSE_MILLIS;
+        if (store.corruption() == null) {
+            LOG.warn(
+                    "postponing compactions, because one has failed or would fill the disk of {}, which has {} MiB free; check the disk",
+                    store.dataDir(),
+                    idleFreeBytes >> 20);
+        }
+        // An abort can come too late.
+        if (store.backgroundErrors() > errors && store.canFlush(idleFreeBytes)) {
+            store.unblockCompactions();
+        }
     }
 }

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.carillon.storage.StorageException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -14,6 +17,9 @@ import org.rocksdb.Status;
 
 /** Turns RocksDB's errors into sentences that say what happened and what to do. */
 final class Diagnosis {
+    private static final Pattern FAILED_READ =
+            Pattern.compile("pread offset (\\d{1,18}) len (\\d{1,9}): (.+?): Input/output error");
+
     private final DataDirectory directory;
     private final AtomicReference<@Nullable String> corruption = new AtomicReference<>();
 
@@ -81,10 +87,31 @@ final class Diagnosis {
         return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
     }
 
-    /** A read error on a disk that otherwise works. */
+    /** A repeatable read error on a disk that otherwise works. */
     private boolean isBadSector(RocksDBException e) {
         return detail(e).contains("Input/output error")
-                && (corruption() != null || new StoreFiles(directory.path()).areWritable());
+                && (corruption() != null
+                        || (new StoreFiles(directory.path()).areWritable()
+                                && !succeedsNow(detail(e))));
+    }
+
+    private static boolean succeedsNow(String error) {
+        Matcher read = FAILED_READ.matcher(error);
+        if (!read.find()) {
+            return false;
+        }
+        try (RandomAccessFile file = new RandomAccessFile(read.group(3), "r")) {
+            file.seek(Long.parseLong(read.group(1)));
+            file.readFully(
+                    new byte
+                            [Math.clamp(
+                                    file.length() - file.getFilePointer(),
+                                    0,
+                                    Integer.parseInt(read.group(2)))]);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static boolean isDiskFull(RocksDBException e) {

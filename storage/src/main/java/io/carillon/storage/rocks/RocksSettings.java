@@ -23,6 +23,10 @@ public record RocksSettings(
         atLeast("diskBytesMax", diskBytesMax, 0);
     }
 
+    public RocksSettings withoutSalvage() {
+        return new RocksSettings(blockCacheBytes, writeBufferBytes, diskBytesMax, false);
+    }
+
     private static void atLeast(String name, long value, long min) {
         if (value < min) {
             throw new IllegalArgumentException(

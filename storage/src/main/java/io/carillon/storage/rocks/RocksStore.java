@@ -2,6 +2,7 @@ package io.carillon.storage.rocks;
 
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
+import io.carillon.storage.Footprint;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -21,7 +22,10 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
+import org.rocksdb.Range;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
@@ -161,6 +165,24 @@ public final class RocksStore implements Store {
         }
     }
 
+    @Override
+    public Footprint footprint(Space space, byte[] from, byte[] to) {
+        long stamp = enter();
+        try (Slice start = new Slice(from);
+                Slice end = new Slice(to)) {
+            Range range = new Range(start, end);
+            ColumnFamilyHandle handle = db.handle(space);
+            long[] tables =
+                    db.rocks()
+                            .getApproximateSizes(
+                                    handle, List.of(range), SizeApproximationFlag.INCLUDE_FILES);
+            return new Footprint(
+                    tables[0], db.rocks().getApproximateMemTableStats(handle, range).size);
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
     /** The batches written since the store was opened. */
     public long writes() {
         return writes.sum();
@@ -236,12 +258,17 @@ public final class RocksStore implements Store {
 
     @Override
     public long reserveBytes() {
-        return read(RocksFigure.MEMORY_BYTES) + NEW_FILES_BYTES;
+        return unflushedBytes() + NEW_FILES_BYTES;
+    }
+
+    @Override
+    public long unflushedBytes() {
+        return read(RocksFigure.MEMORY_BYTES);
     }
 
     /** A flush that does not fit fails the store, whereas the open log has preallocated space. */
     boolean canFlush(long freeBytes) {
-        return freeBytes >= read(RocksFigure.MEMORY_BYTES) + FLUSH_MARGIN_BYTES;
+        return freeBytes >= unflushedBytes() + FLUSH_MARGIN_BYTES;
     }
 
     @Override

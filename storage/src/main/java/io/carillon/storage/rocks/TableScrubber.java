@@ -10,23 +10,27 @@ import org.rocksdb.LiveFileMetaData;
  * replicas are intact.
  */
 public final class TableScrubber {
-    private static final long BYTES_PER_MILLI = 2L << 10;
+
     private static final long PASS_PAUSE_MILLIS = 15_000;
 
     private final RocksStore store;
+    private final long bytesPerSecond;
     private final Queue<LiveFileMetaData> remaining = new ArrayDeque<>();
 
-    TableScrubber(RocksStore store) {
+    TableScrubber(RocksStore store, long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
         this.store = store;
     }
 
-    public static AutoCloseable start(RocksStore store) {
-        return StoreTask.start("store-scrub", store, new TableScrubber(store)::step);
+    /** A rate of 0 verifies nothing. */
+    public static AutoCloseable start(RocksStore store, long bytesPerSecond) {
+        return StoreTask.start(
+                "store-scrub", store, new TableScrubber(store, bytesPerSecond)::step);
     }
 
     /** Verifies one file, or lists those of the next pass. Returns the milliseconds to pause. */
     long step() {
-        if (store.corruption() != null) {
+        if (bytesPerSecond == 0 || store.corruption() != null) {
             return Long.MAX_VALUE;
         }
         LiveFileMetaData table = remaining.poll();
@@ -36,6 +40,6 @@ public final class TableScrubber {
         }
         Path file = Path.of(table.path(), table.fileName());
         store.verify(file);
-        return file.toFile().length() / BYTES_PER_MILLI;
+        return file.toFile().length() * 1_000 / bytesPerSecond;
     }
 }

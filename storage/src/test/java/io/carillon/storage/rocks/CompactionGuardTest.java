@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.storage.Batch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +35,28 @@ class CompactionGuardTest {
             store.compact(DataDir.A);
             assertEquals(12_000, DataDir.numbers(store, DataDir.A).size());
 
-            guard.check(false);
+            long waited = 0;
+            while (waited < 20_000) {
+                long interval = guard.check(false);
+                assertTrue(interval <= 1_000, "manual compactions are not watched");
+                waited += interval;
+            }
             guard.check(true); // it may be about to free space
             assertFalse(isPaused(store));
+        }
+    }
+
+    @Test
+    void aCompactionLeavesSpaceForTheNextFlush() throws Exception {
+        try (RocksStore store = new DataDir(temp).open(RocksSettings.DEFAULT);
+                Batch batch = store.newBatch()) {
+            batch.put(DataDir.A, new byte[1], new byte[24 << 20]);
+            store.write(batch);
+            freeBytes = 60 << 20;
+            CompactionGuard guard = new CompactionGuard(store, () -> freeBytes);
+            freeBytes = 30 << 20;
+            guard.check(true);
+            assertTrue(isPaused(store));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
 
 /**
  * A torn end of the log is what a power failure leaves, and is cut off. Anything else is damage,
@@ -104,12 +105,32 @@ class RocksDamageTest {
     }
 
     @Test
+    void aReadErrorIsCorruptionOnlyIfItRepeats() throws IOException {
+        DataDir dir = new DataDir(temp);
+        try (RocksStore store = dir.open(RocksSettings.DEFAULT)) {
+            DataDir.putNumbers(store, DataDir.A, COUNT);
+            store.flush(DataDir.A);
+            Diagnosis diagnosis = new Diagnosis(new DataDirectory(store.dataDir()));
+            String error = "While pread offset 10 len 100: %s: Input/output error";
+            var _ =
+                    diagnosis.during(
+                            "read",
+                            new RocksDBException(
+                                    error.formatted(dir.files("", ".sst").getFirst())));
+            assertNull(diagnosis.corruption());
+            var repeated = diagnosis.during("read", new RocksDBException(error.formatted(temp)));
+            assertEquals(repeated.getMessage(), diagnosis.corruption());
+        }
+    }
+
+    @Test
     void theScrubberFindsAFlippedByteThatNoReadMeets() throws IOException {
         DataDir dir = new DataDir(temp);
         try (RocksStore store = dir.open(RocksSettings.DEFAULT)) {
             DataDir.putNumbers(store, DataDir.A, COUNT);
             store.flush(DataDir.A);
-            TableScrubber scrubber = new TableScrubber(store);
+            TableScrubber scrubber = new TableScrubber(store, 1 << 20);
+            assertEquals(Long.MAX_VALUE, new TableScrubber(store, 0).step());
             Runnable pass =
                     () -> {
                         scrubber.step();

@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +47,27 @@ class RocksStoreTest extends StoreContract {
             store.close();
             store = open();
             model.compareAll(store);
+        }
+    }
+
+    @Test
+    void aFootprintIsTheCompressedSizeOfOneRange(@TempDir Path data) throws Exception {
+        byte[] noise = new byte[1 << 20];
+        new Random(1).nextBytes(noise);
+        try (RocksStore store = new DataDir(data).open(RocksSettings.DEFAULT);
+                Batch batch = store.newBatch()) {
+            for (int file = 0; file < 2; file++) {
+                batch.put(DataDir.A, new byte[] {1, 1}, new byte[1 << 20]);
+                batch.put(DataDir.A, new byte[] {5, 1}, noise);
+                store.write(batch);
+                store.flush(DataDir.A);
+            }
+            store.compact(DataDir.A);
+            assertTrue(store.footprint(DataDir.A, new byte[] {1}, new byte[] {4}).bytes() < 50_000);
+            assertEquals(
+                    1 << 20,
+                    store.footprint(DataDir.A, new byte[] {4}, new byte[] {9}).bytes(),
+                    50_000);
         }
     }
 

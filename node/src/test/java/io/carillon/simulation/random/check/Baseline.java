@@ -61,6 +61,7 @@ public final class Baseline {
                     + FeatureKeys.PRESENCE
                     + FeatureKeys.LOAN
                     + FeatureKeys.GAP
+                    + FeatureKeys.FORMER_FILTERS
                     + FeatureKeys.JOB_FAILURES;
 
     private static final Set<Class<?>> PER_CLIENT =
