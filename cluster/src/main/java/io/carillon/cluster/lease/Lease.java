@@ -40,8 +40,7 @@ public final class Lease implements HeartbeatPayload, Executor {
     private final ViewConflicts discord = new ViewConflicts();
     private final CountedNodes counted = new CountedNodes();
 
-    /** When what they agreed to was asked, of those that agreed to the view. */
-    private final Map<NodeId, Long> agreed = new HashMap<>();
+    private final Agreements agreed = new Agreements();
 
     private record Heartbeat(Incarnation from, long receivedMillis) {}
 
@@ -253,9 +252,9 @@ public final class Lease implements HeartbeatPayload, Executor {
         loop.assertInside();
         View inReach = standing.view();
         if (!inReach.equals(reachable)) {
-            reachable = inReach;
-            inReach.nodes().forEach(promises::ended);
+            promises.endEarlierStarts(inReach);
         }
+        reachable = inReach;
         View now = counted.choose(inReach, resumed && isHeld());
         boolean loaded = loading && inReach.isMajority() && standing.isCaughtUp();
         if (loaded) {
@@ -268,8 +267,11 @@ public final class Lease implements HeartbeatPayload, Executor {
             agreed.clear();
             settle();
             standing.changed();
-        } else if (loaded) {
-            standing.changed();
+        } else {
+            view = now; // comparing it with itself costs nothing
+            if (loaded) {
+                standing.changed();
+            }
         }
     }
 
@@ -308,8 +310,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     @Override
     public void agreed(NodeId peer, long word, long saidMillis) {
         look();
-        if (word == view.word() && saidMillis > doubtedMillis) {
-            agreed.merge(peer, saidMillis, Math::max);
+        if (word == view.word() && saidMillis > doubtedMillis && view.names().contains(peer)) {
+            agreed.add(peer, saidMillis);
             settle();
         }
     }
@@ -391,16 +393,10 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     /** Until when all stand by the view, for so long after they were asked; past if they don't. */
     private long untilMillis(long termMillis) {
-        if (!view.isMajority()) {
-            return ENDED;
-        }
-        long until = endMillis(nowMillis(), termMillis);
-        for (NodeId node : view.names()) {
-            if (!node.equals(self)) {
-                until = Math.min(until, endMillis(agreed.get(node), termMillis));
-            }
-        }
-        return until;
+        int peers = view.names().size() - (view.names().contains(self) ? 1 : 0);
+        return view.isMajority() && agreed.size() == peers
+                ? endMillis(Math.min(nowMillis(), agreed.oldestMillis()), termMillis)
+                : ENDED;
     }
 
     private long endMillis(@Nullable Long saidMillis, long termMillis) {

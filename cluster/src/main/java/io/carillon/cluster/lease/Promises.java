@@ -4,6 +4,7 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The views that this node has agreed to, by peer and with their ends: who it was promised to may
@@ -16,8 +17,16 @@ final class Promises {
     /** When each was given last. */
     private final Map<Promise, Long> given = new LinkedHashMap<>();
 
+    // Both spare each heartbeat a scan of all promises.
+    private long firstEndMillis = Long.MAX_VALUE;
+    private @Nullable View hasAllHolders;
+
     void add(NodeId to, Incarnation start, View view, LeaseTerms terms, long nowMillis) {
-        given.put(new Promise(to, start, view, terms), nowMillis);
+        Promise promise = new Promise(to, start, view, terms);
+        given.remove(promise); // or the key would keep an equal view, which is slow to compare
+        given.put(promise, nowMillis);
+        firstEndMillis = Math.min(firstEndMillis, nowMillis + terms.millis());
+        hasAllHolders = view.equals(hasAllHolders) && view.has(to, start) ? view : null;
     }
 
     /** Until when a promise to the node stands, by whichever start; 0 if there is none. */
@@ -25,7 +34,7 @@ final class Promises {
         long last = 0;
         for (Map.Entry<Promise, Long> each : given.entrySet()) {
             if (each.getKey().to().equals(to)) {
-                last = Math.max(last, each.getValue() + each.getKey().terms().millis());
+                last = Math.max(last, endMillis(each));
             }
         }
         return last;
@@ -36,23 +45,31 @@ final class Promises {
      * relies on a view without that node, or might still answer subscribers without it.
      */
     boolean exclude(NodeId node, Incarnation start, View now, long nowMillis) {
+        if (now.equals(hasAllHolders)) {
+            return false;
+        }
+        boolean all = true;
         for (Map.Entry<Promise, Long> each : given.entrySet()) {
             Promise promise = each.getKey();
-            boolean knew = promise.view().has(node, start);
-            long term = knew ? promise.terms().answerMillis() : promise.terms().millis();
-            if (!now.has(promise.to(), promise.start()) && nowMillis < each.getValue() + term) {
-                return true;
+            if (!now.has(promise.to(), promise.start())) {
+                all = false;
+                boolean knew = promise.view().has(node, start);
+                long term = knew ? promise.terms().answerMillis() : promise.terms().millis();
+                if (nowMillis < each.getValue() + term) {
+                    return true;
+                }
             }
         }
+        hasAllHolders = all ? now : null;
         return false;
     }
 
-    /** Earlier starts of the node have surely ended: a disk is open once. */
-    void ended(NodeId node, Incarnation now) {
+    /** Earlier starts of these nodes have ended, because a disk is open only once. */
+    void endEarlierStarts(View reachable) {
         given.keySet()
                 .removeIf(
                         each ->
-                                each.to().equals(node)
+                                reachable.nodes().get(each.to()) instanceof Incarnation now
                                         && each.start().disk().equals(now.disk())
                                         && each.start().boot() < now.boot());
     }
@@ -64,7 +81,17 @@ final class Promises {
 
     /** Forgets what stands no longer. */
     void pass(long nowMillis) {
-        given.entrySet()
-                .removeIf(each -> each.getValue() + each.getKey().terms().millis() <= nowMillis);
+        if (nowMillis >= firstEndMillis) {
+            given.entrySet().removeIf(each -> endMillis(each) <= nowMillis);
+            firstEndMillis =
+                    given.entrySet().stream()
+                            .mapToLong(Promises::endMillis)
+                            .min()
+                            .orElse(Long.MAX_VALUE);
+        }
+    }
+
+    private static long endMillis(Map.Entry<Promise, Long> promise) {
+        return promise.getValue() + promise.getKey().terms().millis();
     }
 }

@@ -24,6 +24,7 @@ public final class CommonSettings {
 
     private final MemberCard self;
     private volatile List<MemberCard> others = List.of();
+    private volatile Map<Incarnation, MemberCard> byStart = Map.of();
     private volatile List<String> differences = List.of();
 
     CommonSettings(MemberCard self) {
@@ -33,6 +34,13 @@ public final class CommonSettings {
     /** These are there; on one thread. */
     void update(Collection<MemberCard> cards) {
         others = cards.stream().filter(card -> !card.node().equals(self.node())).toList();
+        byStart =
+                others.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        MemberCard::incarnation,
+                                        card -> card,
+                                        (first, _) -> first));
         List<String> now =
                 self.settings().keySet().stream()
                         .sorted()
@@ -82,10 +90,7 @@ public final class CommonSettings {
      * The value at that start of another node; empty if it is not a member or does not report one.
      */
     public Optional<String> at(Incarnation incarnation, String key) {
-        return others.stream()
-                .filter(card -> card.incarnation().equals(incarnation))
-                .findFirst()
-                .map(card -> card.settings().get(key));
+        return Optional.ofNullable(byStart.get(incarnation)).map(card -> card.settings().get(key));
     }
 
     /** Whether all nodes that are there tell theirs. */

@@ -39,7 +39,13 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
                         host.monotonicMillis(),
                         terms,
                         new TrustedPeers(
-                                members, host.links(), wants, dispatcher, peerTerms, doubt));
+                                members,
+                                new CoalescedBroadcast(
+                                        host.loop(), members::size, host.links()::beatNow),
+                                wants,
+                                dispatcher,
+                                peerTerms,
+                                doubt));
         host.links().beatWith(lease);
         SilentNodes.watch(host.loop(), members, lease);
         SleepGuard.watch(host.loop(), host.clock(), host.monotonicMillis(), lease);

@@ -79,10 +79,10 @@ public final class OwnershipMap implements OwnershipView, OwnPart, Follower {
                 });
     }
 
-    /** Says directly once more all that was said: to a node that has come. On the loop. */
-    public void repeat() {
+    /** Sends all of this node's entries again, for a node that has connected. On the loop. */
+    public void repeat(Consumer<byte[]> peer) {
         loop.assertInside();
-        said.values().forEach(value -> direct.accept(OwnershipBytes.decode(value)));
+        said.values().forEach(peer);
     }
 
     /** Takes what another node said directly. On the loop. */

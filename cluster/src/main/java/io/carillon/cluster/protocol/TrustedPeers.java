@@ -5,7 +5,6 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.lease.PeerStatus;
 import io.carillon.cluster.lease.View;
-import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers that this node counts on: members to which there is a link, and which have said what is
@@ -23,50 +23,72 @@ final class TrustedPeers implements PeerStatus {
     private static final int SHORT_TERMS_LEVEL = 3;
 
     private final Members members;
-    private final PeerLinks links;
+    private final Runnable heartbeat;
     private final RouteProtocol wants;
     private final Runnable doubt;
     private final Function<Incarnation, LeaseTerms> terms;
     private final Map<NodeId, Incarnation> up = new HashMap<>();
 
     // Cached, since every heartbeat asks for it.
-    private List<Peer> viewed = List.of();
+    private @Nullable List<Peer> viewed;
     private View view = new View(Map.of(), 0);
+
+    /** Linked members whose routes are still to come. Only a link event undoes that step. */
+    private final List<NodeId> awaited = new ArrayList<>();
 
     /**
      * @param doubt run when others may have given this node up
      */
     TrustedPeers(
             Members members,
-            PeerLinks links,
+            Runnable heartbeat,
             RouteProtocol wants,
             PeerMessageDispatcher dispatcher,
             Function<Incarnation, LeaseTerms> terms,
             Runnable doubt) {
         this.terms = terms;
         this.members = members;
-        this.links = links;
+        this.heartbeat = heartbeat;
         this.wants = wants;
         this.doubt = doubt;
-        dispatcher.onUp(up::put);
-        dispatcher.onDown(up::remove);
+        dispatcher.onUp(
+                (node, start) -> {
+                    up.put(node, start);
+                    viewed = null;
+                });
+        dispatcher.onDown(
+                node -> {
+                    up.remove(node);
+                    viewed = null;
+                });
     }
 
     @Override
     public View view() {
-        List<Peer> trusted = new ArrayList<>(members.present());
-        trusted.removeIf(each -> !each.node().equals(members.self()) && !isMet(each));
-        if (!trusted.equals(viewed) || view.size() != members.size()) {
-            Map<NodeId, Incarnation> nodes = new HashMap<>();
-            trusted.forEach(each -> nodes.put(each.node(), each.incarnation()));
-            viewed = trusted;
+        List<Peer> present = members.present();
+        if (present.equals(viewed) && view.size() == members.size() && !hasMetAwaited()) {
+            viewed = present; // comparing it with itself costs nothing
+            return view;
+        }
+        Map<NodeId, Incarnation> nodes = new HashMap<>();
+        awaited.clear();
+        for (Peer peer : present) {
+            boolean linked = peer.incarnation().equals(up.get(peer.node()));
+            if (peer.node().equals(members.self()) || (linked && wants.isMet(peer.node()))) {
+                nodes.put(peer.node(), peer.incarnation());
+            } else if (linked) {
+                awaited.add(peer.node());
+            }
+        }
+        viewed = present;
+        if (!nodes.equals(view.nodes()) || view.size() != members.size()) {
             view = new View(nodes, members.size());
         }
         return view;
     }
 
-    private boolean isMet(Peer peer) {
-        return peer.incarnation().equals(up.get(peer.node())) && wants.isMet(peer.node());
+    private boolean hasMetAwaited() {
+        return !awaited.isEmpty() && awaited.stream().anyMatch(wants::isMet);
     }
 
     @Override
@@ -87,7 +109,7 @@ final class TrustedPeers implements PeerStatus {
 
     @Override
     public void changed() {
-        links.beatNow();
+        heartbeat.run();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.carillon.metadata.store.MetadataMessage.Heads;
 import io.carillon.metadata.store.MetadataMessage.Probe;
 import io.carillon.metadata.store.MetadataMessage.Read;
 import io.carillon.metadata.store.MetadataMessage.Retry;
+import io.carillon.metadata.store.MetadataMessage.SameHeads;
 import io.carillon.metadata.store.MetadataMessage.Write;
 import io.carillon.metadata.store.MetadataMessage.Written;
 import io.carillon.record.KeyValue;
@@ -36,6 +37,7 @@ final class MetadataCodec {
     private static final int FAILED = 7;
     private static final int PROBE = 8;
     private static final int HEADS = 9;
+    private static final int SAME_HEADS = 10;
 
     private MetadataCodec() {}
 
@@ -63,7 +65,9 @@ final class MetadataCodec {
             case Retry _ -> out.putByte(RETRY);
             case Failed failed ->
                     out.putByte(FAILED).putFlag(failed.isFull()).putText(failed.message());
-            case Probe probe -> out.putByte(PROBE).putLong(probe.sentMillis());
+            case Probe probe ->
+                    out.putByte(PROBE).putLong(probe.sentMillis()).putLong(probe.digest());
+            case SameHeads same -> out.putByte(SAME_HEADS).putLong(same.probeMillis());
             case Heads heads -> {
                 out.putByte(HEADS).putLong(heads.probeMillis()).putNumber(heads.versions().size());
                 for (Optional<Version> version : heads.versions()) {
@@ -101,7 +105,8 @@ final class MetadataCodec {
             case ANNOUNCE -> new Announce(in.getInt(0, shards - 1), Version.read(in));
             case RETRY -> new Retry();
             case FAILED -> new Failed(in.getFlag(), in.getText());
-            case PROBE -> new Probe(in.getLong());
+            case PROBE -> new Probe(in.getLong(), in.atEnd() ? 0 : in.getLong());
+            case SAME_HEADS -> new SameHeads(in.getLong());
             case HEADS ->
                     new Heads(
                             in.getLong(),

@@ -49,8 +49,16 @@ sealed interface MetadataMessage {
     /** A {@link MetadataException} at the receiver. */
     record Failed(boolean isFull, String message) implements MetadataMessage {}
 
-    /** Requests {@link Heads}. Not a call, so that it can overtake client traffic. */
-    record Probe(long sentMillis) implements MetadataMessage {}
+    /**
+     * Requests {@link Heads}. Not a call, so that it can overtake client traffic.
+     *
+     * @param digest of the sender's own heads; 0 from older releases, which don't know {@link
+     *     SameHeads}
+     */
+    record Probe(long sentMillis, long digest) implements MetadataMessage {}
+
+    /** Replaces {@link Heads} that match the probe's digest. */
+    record SameHeads(long probeMillis) implements MetadataMessage {}
 
     /** The latest version that a node knows of each shard; empty before its first barrier. */
     record Heads(long probeMillis, List<Optional<Version>> versions) implements MetadataMessage {}

@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.store.MetadataMessage.Heads;
 import io.carillon.metadata.store.MetadataMessage.Probe;
+import io.carillon.metadata.store.MetadataMessage.SameHeads;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -17,13 +18,18 @@ import java.util.TreeMap;
 final class QuorumProbe {
     private static final long INTERVAL_MILLIS = 1_000;
     private static final long STALE_INTERVAL_MILLIS = 200;
+    private static final Version UNREPORTED = new Version(-1, -1);
 
     private final MetadataHost host;
     private final MetadataPeers peers;
     private final List<ShardFollower> followers;
 
-    /** By the time of a probe: how many nodes have reported each shard. Links never duplicate. */
-    private final NavigableMap<Long, int[]> votes = new TreeMap<>();
+    /** By the time of their probes. */
+    private final NavigableMap<Long, Round> rounds = new TreeMap<>();
+
+    /** This node's heads, and how many nodes have reported each shard. Links never duplicate. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Round(Heads own, int[] votes) {}
 
     QuorumProbe(MetadataHost host, MetadataPeers peers, List<ShardFollower> followers) {
         this.host = host;
@@ -34,10 +40,11 @@ final class QuorumProbe {
     /** Probes now and periodically. */
     void run() {
         long now = host.now();
-        votes.headMap(now - host.staleMillis()).clear();
-        votes.put(now, new int[followers.size()]);
-        count(heads(now));
-        byte[] probe = MetadataCodec.encode(new Probe(now));
+        rounds.headMap(now - host.staleMillis()).clear();
+        Heads own = heads(now);
+        rounds.put(now, new Round(own, new int[followers.size()]));
+        count(own);
+        byte[] probe = MetadataCodec.encode(new Probe(now, digest()));
         peers.members()
                 .forEach(
                         (node, level) -> {
@@ -58,10 +65,36 @@ final class QuorumProbe {
 
     void receive(NodeId from, MetadataMessage message) {
         if (message instanceof Probe probe) {
-            peers.send(from, MetadataCodec.encode(heads(probe.sentMillis())));
+            peers.send(
+                    from,
+                    MetadataCodec.encode(
+                            probe.digest() == digest()
+                                    ? new SameHeads(probe.sentMillis())
+                                    : heads(probe.sentMillis())));
+        } else if (message instanceof SameHeads same
+                && rounds.get(same.probeMillis()) instanceof Round round) {
+            count(round.own());
         } else if (message instanceof Heads heads) {
             count(heads);
         }
+    }
+
+    /**
+     * Nodes mostly agree, and would otherwise exchange nodes² × shards versions per second. Never
+     * 0.
+     */
+    private long digest() {
+        long digest = 1;
+        for (ShardFollower follower : followers) {
+            Version version = follower.reported().orElse(UNREPORTED);
+            digest = mix(mix(digest + version.epoch()) + version.revision());
+        }
+        return digest | 1;
+    }
+
+    private static long mix(long bits) {
+        long mixed = (bits ^ (bits >>> 32)) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> 29);
     }
 
     private Heads heads(long probeMillis) {
@@ -69,12 +102,12 @@ final class QuorumProbe {
     }
 
     private void count(Heads heads) {
-        int[] round = votes.get(heads.probeMillis());
+        Round round = rounds.get(heads.probeMillis());
         int quorum = peers.quorum();
         for (int shard = 0; shard < followers.size(); shard++) {
             Optional<Version> version = heads.versions().get(shard);
             version.ifPresent(followers.get(shard)::observe);
-            if (version.isPresent() && round != null && ++round[shard] == quorum) {
+            if (version.isPresent() && round != null && ++round.votes()[shard] == quorum) {
                 followers.get(shard).confirm(heads.probeMillis() + host.staleMillis());
             }
         }

@@ -44,6 +44,13 @@ final class BootstrapProtocol {
                                         .tellAll(
                                                 Delivery.LOSSY,
                                                 PeerMessageType.FOUNDING,
+                                                BootstrapCodec.encode(status)),
+                        (node, status) ->
+                                ends.sender()
+                                        .offer(
+                                                node,
+                                                Delivery.LOSSY,
+                                                PeerMessageType.FOUNDING,
                                                 BootstrapCodec.encode(status)));
         ends.dispatcher()
                 .on(
@@ -55,7 +62,7 @@ final class BootstrapProtocol {
                                 rounds.hear(status);
                             }
                         });
-        ends.dispatcher().onUp(_ -> rounds.reached());
+        ends.dispatcher().onUp(rounds::reached);
         others.onChange(() -> rounds.members(others.homes(settings.placement())));
         return rounds;
     }

@@ -218,7 +218,7 @@ final class ClusterProtocols {
 
     private void announceLeaders() {
         leaderships.said().shareThrough(services.map());
-        leaderships.register(dispatcher);
+        leaderships.register(dispatcher, sender, loop);
         leaderships.announcer().start();
     }
 

@@ -49,7 +49,8 @@ class MetadataFuzzTest {
                         new Announce(1, version),
                         new Retry(),
                         new Failed(true, "full"),
-                        new Probe(-5),
+                        new Probe(-5, 7),
+                        new MetadataMessage.SameHeads(9),
                         new Heads(9, List.of(Optional.of(version), Optional.empty())))
                 .map(message -> Arguments.of((Object) MetadataCodec.encode(message)));
     }

@@ -79,6 +79,12 @@ public final class Simulator implements Callable<Integer> {
     @Option(names = "--seconds", description = "Simulated time with faults in each run.")
     int seconds = Plan.SECONDS;
 
+    @Option(names = "--nodes", description = "The size of the cluster, up to 99; 0 draws 1 to 5.")
+    int nodes;
+
+    @Option(names = "--shards", description = "The number of shards; 0 draws it.")
+    int shards;
+
     @Option(names = "--trace", description = "Print every event of a replay.")
     boolean traced;
 
@@ -117,6 +123,10 @@ public final class Simulator implements Callable<Integer> {
         }
         if (threads < 1 || minutes <= 0 || failuresMax < 1 || seconds < 0) {
             System.err.println("--threads, --minutes, --failures and --seconds must be positive");
+            return 2;
+        }
+        if (nodes < 0 || nodes > 99 || shards < 0 || shards > 1_024) {
+            System.err.println("--nodes must be 0 to 99, and --shards 0 to 1024");
             return 2;
         }
         if (seeds.isEmpty()) {
@@ -176,7 +186,7 @@ public final class Simulator implements Callable<Integer> {
     }
 
     private Plan plan(long seed) {
-        Plan plan = Plan.of(seed).withTiming(schedule, seconds);
+        Plan plan = Plan.of(seed, new Plan.Size(nodes, shards)).withTiming(schedule, seconds);
         return only == null
                 ? plan
                 : plan.without(
@@ -238,12 +248,14 @@ public final class Simulator implements Callable<Integer> {
                 + violation
                 + "\n  Replay: .ci/simulate --seed "
                 + plan.seed()
-                + (plan.parts().equals(Plan.of(plan.seed()).parts())
+                + (plan.parts().equals(Plan.of(plan.seed(), plan.size()).parts())
                         ? ""
                         : " --only "
                                 + (plan.parts().isEmpty()
                                         ? "NONE"
                                         : String.join(",", namesOf(plan))))
+                + (plan.size().nodes() == 0 ? "" : " --nodes " + plan.nodes())
+                + (plan.size().shards() == 0 ? "" : " --shards " + plan.shards())
                 + (plan.schedule() == 0 ? "" : " --schedule " + plan.schedule())
                 + (plan.seconds() == Plan.SECONDS ? "" : " --seconds " + plan.seconds())
                 + (violation.check().enforced ? "" : " --strict")

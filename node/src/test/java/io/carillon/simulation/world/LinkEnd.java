@@ -99,6 +99,7 @@ final class LinkEnd implements PeerConnection {
         }
         byte[] bytes = out.toByteArray();
         world.trace(Arrays.hashCode(bytes));
+        network.count(local, remote, bytes.length);
         other.incoming.add(new InFlight(world.now() + network.delayMillis(local), bytes));
         other.incomingBytes += bytes.length;
         other.receive();

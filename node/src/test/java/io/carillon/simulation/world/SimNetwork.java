@@ -98,6 +98,11 @@ public final class SimNetwork {
         return !isCut(one, other) && !isCut(other, one);
     }
 
+    void count(int from, int to, int bytes) {
+        cluster.nodes().get(from).linkBytes += bytes;
+        cluster.nodes().get(to).linkBytes += bytes;
+    }
+
     boolean isCut(int from, int to) {
         return !cuts.isEmpty() && cuts.containsKey(new Direction(from, to));
     }

@@ -42,6 +42,7 @@ public final class SimNode {
 
     final SimClock clock;
     int cores = 2;
+    long linkBytes;
     MemoryBudget memory;
     Tuning tuning = Tuning.NONE;
 
@@ -309,6 +310,11 @@ public final class SimNode {
     /** What a load balancer believes that needs that time to notice a lapse. */
     public boolean wasReadyWithin(long millis) {
         return isReady() || world.now() < unreadySince + millis;
+    }
+
+    /** Sent to and received from other nodes, in all starts. */
+    public long linkBytes() {
+        return linkBytes;
     }
 
     public int starts() {

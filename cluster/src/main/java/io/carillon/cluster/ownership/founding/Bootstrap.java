@@ -112,6 +112,11 @@ public final class Bootstrap {
                 : new BootstrapState.Waiting(reason(WaitReason.toFound(bootstrapRecord, holders)));
     }
 
+    /** Cheaper than {@link #state}, which lists the missing nodes. */
+    boolean isWaiting() {
+        return refusal == null && !status.founded();
+    }
+
     /** What is wrong with others, for people; none if all is well. */
     public List<String> complaints() {
         return List.copyOf(complaints.values());
@@ -180,14 +185,16 @@ public final class Bootstrap {
                             + TO_KEEP_IT;
             return true; // the others are to hear why
         }
+        if (blank.size() < visible.size() - 1) {
+            return false;
+        }
         List<NodePlacement> founders = BootstrapRecord.founders(rules, visible.values(), withData);
         List<NodePlacement> first =
                 founders.stream()
                         .filter(placement -> withData.contains(placement.voter()))
                         .toList();
         boolean drawn =
-                silent().isEmpty()
-                        && founders.size() == rules.size()
+                founders.size() == rules.size()
                         && founders.getFirst().equals(self)
                         && first.size() == withData.size()
                         && first.size() < 2;
@@ -285,9 +292,10 @@ public final class Bootstrap {
 
     private boolean founded(BootstrapRecord bootstrapRecord, boolean known) {
         boolean all =
-                bootstrapRecord.founders().stream()
-                        .map(NodePlacement::voter)
-                        .allMatch(holders::contains);
+                holders.size() >= bootstrapRecord.founders().size()
+                        && bootstrapRecord.founders().stream()
+                                .map(NodePlacement::voter)
+                                .allMatch(holders::contains);
         return !status.founded() && (known || all) && keep(bootstrapRecord, true);
     }
 

@@ -1,17 +1,19 @@
 package io.carillon.cluster.ownership.founding;
 
+import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.NodePlacement;
 import io.carillon.loop.Loop;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Drives a node's {@link Bootstrap}: tells its standing every second until the cluster is founded,
- * afterwards to whoever is behind, and logs what it waits for whenever that changes. On its loop.
+ * afterwards to whoever is behind, and logs what it waits for. On its loop.
  */
 public final class BootstrapLoop {
     private static final Logger LOG =
@@ -21,6 +23,7 @@ public final class BootstrapLoop {
     private final Bootstrap bootstrap;
     private final Loop loop;
     private final Consumer<BootstrapStatus> peers;
+    private final BiConsumer<NodeId, BootstrapStatus> peer;
     private final CompletableFuture<BootstrapRecord> founded = new CompletableFuture<>();
     private String lastReason = "";
     private List<String> lastComplaints = List.of();
@@ -29,8 +32,14 @@ public final class BootstrapLoop {
      * Rounds that are to be started.
      *
      * @param peers tells all other members; called on the loop, must not block, may lose it
+     * @param peer tells one of them, likewise
      */
-    public BootstrapLoop(Bootstrap bootstrap, Loop loop, Consumer<BootstrapStatus> peers) {
+    public BootstrapLoop(
+            Bootstrap bootstrap,
+            Loop loop,
+            Consumer<BootstrapStatus> peers,
+            BiConsumer<NodeId, BootstrapStatus> peer) {
+        this.peer = peer;
         this.bootstrap = bootstrap;
         this.loop = loop;
         this.peers = peers;
@@ -60,20 +69,31 @@ public final class BootstrapLoop {
     }
 
     /** A member can be reached from now on: it is told at once. */
-    public void reached() {
+    public void reached(NodeId node) {
         loop.assertInside();
-        tellIf(true);
+        peer.accept(node, bootstrap.status());
     }
 
-    /** A member told its standing. */
+    /** Handles a member's status. Only changes are broadcast, or N nodes would send N³ messages. */
     public void hear(BootstrapStatus status) {
         loop.assertInside();
-        tellIf(bootstrap.hear(status));
+        BootstrapStatus before = bootstrap.status();
+        boolean due = bootstrap.hear(status);
+        if (due && before.founded()) {
+            // Two clusters of one name would answer each other forever.
+            if (!status.founded() || !bootstrap.complaints().equals(lastComplaints)) {
+                peer.accept(status.from().node(), before);
+            }
+            conclude();
+        } else {
+            tellIf(due);
+        }
     }
 
     private void round() {
         if (!founded.isDone()) {
             tellIf(true);
+            report();
             loop.schedule(ROUND_MILLIS, this::round);
         }
     }
@@ -90,6 +110,12 @@ public final class BootstrapLoop {
             lastComplaints = bootstrap.complaints();
             lastComplaints.forEach(LOG::warn);
         }
+        if (!bootstrap.isWaiting()) {
+            report();
+        }
+    }
+
+    private void report() {
         if (founded.isDone()) {
             return;
         }

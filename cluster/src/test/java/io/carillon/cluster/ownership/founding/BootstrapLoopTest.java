@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.Cases;
 import io.carillon.loop.ManualLoop;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class BootstrapLoopTest {
@@ -42,6 +44,23 @@ class BootstrapLoopTest {
     }
 
     @Test
+    void aJoiningNodeCostsAFewMessagesPerMember() {
+        int members = 30;
+        for (int i = 0; i < members; i++) {
+            start(i, 16);
+        }
+        loop.advanceMillis(2_000);
+        words = 0;
+
+        start(members, 16);
+        loop.execute(() -> rounds.forEach(each -> each.reached(Cases.node(members))));
+        loop.advanceMillis(2_000);
+
+        assertEquals(founded.getFirst().join(), founded.getLast().join());
+        assertTrue(words <= 4 * members, words + " messages");
+    }
+
+    @Test
     void aNodeThatDoesNotFitIsTold() {
         for (int i = 0; i < 3; i++) {
             start(i, 16);
@@ -59,7 +78,12 @@ class BootstrapLoopTest {
                         "test", 3, shards, 3, Set.of(Cases.node(0), Cases.node(1), Cases.node(2)));
         FoundingNode disk = new FoundingNode(rules, Cases.placement(number));
         Bootstrap bootstrap = new Bootstrap(rules, disk.placement(), disk, false);
-        BootstrapLoop started = new BootstrapLoop(bootstrap, loop, status -> tell(number, status));
+        BootstrapLoop started =
+                new BootstrapLoop(
+                        bootstrap,
+                        loop,
+                        status -> tell(number, status, _ -> true),
+                        (node, status) -> tell(number, status, node::equals));
         rounds.add(started);
         loop.execute(() -> founded.add(started.start()));
         loop.execute(() -> rounds.forEach(each -> each.members(Cases.homes(rounds.size()))));
@@ -67,10 +91,10 @@ class BootstrapLoopTest {
         assertEquals(0, loop.failures());
     }
 
-    private void tell(int from, BootstrapStatus status) {
-        words++;
+    private void tell(int from, BootstrapStatus status, Predicate<NodeId> receivers) {
         for (int to = 0; to < rounds.size() && connected; to++) {
-            if (to != from) {
+            if (to != from && receivers.test(Cases.node(to))) {
+                words++;
                 BootstrapLoop other = rounds.get(to);
                 loop.execute(() -> other.hear(status));
             }

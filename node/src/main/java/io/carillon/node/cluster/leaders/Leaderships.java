@@ -8,6 +8,7 @@ import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.LeadershipAnnouncer;
 import io.carillon.cluster.ownership.OwnershipBytes;
+import io.carillon.cluster.protocol.CoalescedBroadcast;
 import io.carillon.cluster.protocol.OwnershipMap;
 import io.carillon.loop.Loop;
 import java.nio.ByteBuffer;
@@ -39,11 +40,16 @@ public record Leaderships(
                 new LeadershipAnnouncer(self, leaders, said, loop));
     }
 
-    public void register(PeerMessageDispatcher dispatcher) {
+    public void register(PeerMessageDispatcher dispatcher, PeerSender sender, Loop loop) {
+        Runnable renewal =
+                new CoalescedBroadcast(loop, () -> sender.others().size(), announcer::renew);
         dispatcher.onUp(
-                _ -> {
-                    said.repeat();
-                    announcer.renew();
+                node -> {
+                    said.repeat(
+                            entry ->
+                                    sender.offer(
+                                            node, Delivery.KEPT, PeerMessageType.LEADERS, entry));
+                    renewal.run();
                 });
         dispatcher.on(PeerMessageType.LEADERS, (_, body) -> hear(body));
     }

@@ -14,14 +14,26 @@ import java.util.stream.Stream;
  * @param seconds how long faults are injected
  */
 public record Plan(
-        long seed, int schedule, int seconds, List<Feature> features, List<Fault> faults) {
+        long seed,
+        Size size,
+        int schedule,
+        int seconds,
+        List<Feature> features,
+        List<Fault> faults) {
     /** Of a work queue or sink. */
     public static final int PARTITIONS_MAX = 5;
 
     public static final int SECONDS = 60;
 
+    /** Overrides what the seed draws; 0 does not. */
+    public record Size(int nodes, int shards) {}
+
     public static Plan of(long seed) {
-        Plan plan = new Plan(seed, 0, SECONDS, List.of(), List.of());
+        return of(seed, new Size(0, 0));
+    }
+
+    public static Plan of(long seed, Size size) {
+        Plan plan = new Plan(seed, size, 0, SECONDS, List.of(), List.of());
         // With few kinds of faults, each occurs often enough to meet itself and the others.
         boolean calm = plan.chance("calm", 15);
         int faultPercent = calm ? 70 : plan.pick("fault kinds", 15, 30, 30, 60);
@@ -48,11 +60,11 @@ public record Plan(
     }
 
     public Plan with(List<Feature> otherFeatures, List<Fault> otherFaults) {
-        return new Plan(seed, schedule, seconds, otherFeatures, otherFaults);
+        return new Plan(seed, size, schedule, seconds, otherFeatures, otherFaults);
     }
 
     public Plan withTiming(int otherSchedule, int otherSeconds) {
-        return new Plan(seed, otherSchedule, otherSeconds, features, faults);
+        return new Plan(seed, size, otherSchedule, otherSeconds, features, faults);
     }
 
     public Plan without(Collection<? extends Enum<?>> parts) {
@@ -78,7 +90,9 @@ public record Plan(
     }
 
     public int nodes() {
-        return pick("nodes", 1, 1, 1, 1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5);
+        return size.nodes() > 0
+                ? size.nodes()
+                : pick("nodes", 1, 1, 1, 1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5);
     }
 
     public int replicas() {
@@ -86,6 +100,9 @@ public record Plan(
     }
 
     public int shards() {
+        if (size.shards() > 0) {
+            return size.shards();
+        }
         return usesDefaults()
                 ? 16
                 : nodes() == 5 ? between("shards", 3, 5) : pick("shards", 1, 2, 2, 2, 3, 3, 5);
