@@ -33,6 +33,8 @@ cluster:
   replicas: 3
   # Number of shards (partitions) of durable state; fixed when the cluster is bootstrapped.
   shards: 16
+  # Apply shards only to a new or restored cluster. An existing one keeps its number instead of refusing to start.
+  keepStoredShards: false
   # Node discovery: dns (through the headless Service) or kubernetes (through the API server; creates a Role).
   discovery: dns
   # The cluster's DNS domain.

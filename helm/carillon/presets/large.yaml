@@ -1,7 +1,8 @@
 # Five nodes on five hosts, tolerating two failures. See docs/kubernetes.md#sizing for the capacity, and
 # docs/kubernetes.md#a-million-connections for the required host settings.
 replicaCount: 5
-cluster: {replicas: 5}
+# An existing cluster keeps its number of shards.
+cluster: {replicas: 5, shards: 128, keepStoredShards: true}
 resources:
   requests: {cpu: 4, memory: 16Gi}
   limits: {memory: 16Gi}

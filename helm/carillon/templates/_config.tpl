@@ -84,7 +84,7 @@ true
 {{- define "carillon.config.cluster" -}}
 enabled: true
 name: {{ include "carillon.fullname" . }}
-shards: {{ int .Values.cluster.shards }}
+{{ .Values.cluster.keepStoredShards | default false | ternary "initialShards" "shards" }}: {{ int .Values.cluster.shards }}
 replicas: {{ int .Values.cluster.replicas }}
 discovery: {{ .Values.cluster.discovery }}
 {{- if eq .Values.cluster.discovery "dns" }}

@@ -475,8 +475,10 @@ cluster:
   #name: carillon
   # Number of nodes in the cluster; a quorum (more than half) must be reachable
   #size: 3
-  # Number of shards (partitions) of durable state; fixed when the data directory is created
+  # Number of shards (partitions) of durable state; fixed when the data directory is created. If it is not set, a node uses the number of its data directory, or of the cluster that it joins
   #shards: 16
+  # Number of shards of a new or restored cluster, unless cluster.shards is set. Existing clusters ignore it
+  #initialShards: 64 # example
   # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none
   #replicas: 3
   # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers

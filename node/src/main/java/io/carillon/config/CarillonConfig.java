@@ -172,6 +172,10 @@ public record CarillonConfig(
                 values.find(key).ifPresent(value -> settings.put(key.path(), value));
             }
         }
+        if (!values.isGiven(ClusterKeys.SHARDS.path())) {
+            values.find(ClusterKeys.INITIAL_SHARDS)
+                    .ifPresent(count -> settings.put(ClusterKeys.SHARDS.path(), count));
+        }
         NodeKeys.check(values, problems);
         values.file(AclKeys.FILE, problems);
         ClusterKeys.check(values, problems);
@@ -203,12 +207,36 @@ public record CarillonConfig(
     /** Keys whose default adapts to the host or link, unlike the same value when it is set. */
     static final List<Key<?>> ADAPTIVE =
             List.of(
+                    ClusterKeys.SHARDS,
                     ClusterKeys.ZONE,
                     MqttKeys.CONNECT_TIMEOUT,
                     MqttKeys.QUEUE_MAX_MESSAGES,
                     MqttKeys.QUEUE_MAX_BYTES,
                     MqttKeys.QUEUE_POLICY,
                     StorageKeys.DISK_FREE_MIN);
+
+    CarillonConfig withShards(int count) {
+        Map<String, Object> changed = new TreeMap<>(settings);
+        changed.put(ClusterKeys.SHARDS.path(), count);
+        return new CarillonConfig(
+                Collections.unmodifiableMap(changed),
+                given,
+                listeners,
+                auth,
+                mqttSn,
+                addresses,
+                discovery,
+                statefulSet,
+                clusterTls,
+                classes,
+                workQueues,
+                streams,
+                bridges,
+                sinks,
+                admin,
+                log,
+                memory);
+    }
 
     /** Whether the operator has set an adaptive key, even if to its default value. */
     public boolean isGiven(Key<?> key) {

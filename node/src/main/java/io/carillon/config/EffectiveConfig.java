@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.node.ClientClassConfig;
@@ -9,6 +10,7 @@ import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Section;
+import io.carillon.config.schema.Setting;
 import io.carillon.config.schema.Values;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.SinkKeys;
@@ -25,6 +27,21 @@ public final class EffectiveConfig {
 
     public CarillonConfig config() {
         return config;
+    }
+
+    /** The same, with the number of shards that the data directory has. */
+    public EffectiveConfig withShards(int count) {
+        if (count == config.get(ClusterKeys.SHARDS) && count == values.get(ClusterKeys.SHARDS)) {
+            return this;
+        }
+        Values shown = new Values();
+        values.below("").forEach(shown::put);
+        shown.put(
+                new Setting(
+                        ClusterKeys.SHARDS.path(),
+                        Integer.toString(count),
+                        new Origin("data directory")));
+        return new EffectiveConfig(config.withShards(count), shown);
     }
 
     /** The settings as they were given, including secrets. */

@@ -57,6 +57,8 @@ public enum Capability {
     CONNECT_PROBES(FeatureLevel.V4),
     /** Older releases would accept a revoked certificate. */
     CLIENT_CERTIFICATES(FeatureLevel.V4),
+    /** Leaders report the load of their shards, and are balanced by it. */
+    SHARD_LOADS(FeatureLevel.V4),
     SHARED_TICKET_KEYS(FeatureLevel.V4),
     /** One route stands for all filters that differ only in their client's ID. */
     ROUTE_TEMPLATES(FeatureLevel.V4),

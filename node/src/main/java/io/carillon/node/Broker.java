@@ -226,7 +226,7 @@ public final class Broker implements AutoCloseable {
         if (config.admin().enabled()) {
             AdminApi admin =
                     new AdminApi(
-                            effective,
+                            effective.withShards(core.shards().count()),
                             core,
                             connections,
                             metrics,

@@ -7,7 +7,6 @@ import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.store.StandaloneState;
 import io.carillon.cluster.scaling.RequestFiles;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Batch;
@@ -44,7 +43,7 @@ final class ClusterExit {
     int run(boolean yes) throws StartException {
         RequestFiles requests = new RequestFiles(config.dataDir());
         try (Store store = StoppedNode.store(config)) {
-            NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
+            int shards = NodeRecord.shards(store, config);
             StoredBootstrapRecord bootstrapRecord =
                     new StoredBootstrapRecord(store, ClusterCore.SPACE);
             BootstrapStatus held = bootstrapRecord.held();
@@ -52,7 +51,7 @@ final class ClusterExit {
                 out.println("This is not a cluster node: there is nothing to do.");
                 return 0;
             }
-            check(store, held);
+            check(store, held, shards);
             if (!yes) {
                 out.println(
                         "This node, "
@@ -62,7 +61,7 @@ final class ClusterExit {
                 out.println("NOTHING HAS BEEN CHANGED. Add --yes to do it.");
                 return 1;
             }
-            leave(store, held, bootstrapRecord);
+            leave(store, held, bootstrapRecord, shards);
             requests.clear();
             Backups.adopt(config.dataDir());
             out.println("DONE: start the node with cluster.enabled: false now.");
@@ -72,7 +71,7 @@ final class ClusterExit {
         }
     }
 
-    private void check(Store store, BootstrapStatus held) throws StartException {
+    private void check(Store store, BootstrapStatus held, int shards) throws StartException {
         if (!StandaloneState.isReplicated(store)) {
             BootstrapRecord bootstrapRecord = held.bootstrapRecord();
             if (bootstrapRecord != null && bootstrapRecord.beginsWith(held.from())) {
@@ -82,9 +81,7 @@ final class ClusterExit {
                     "this node has no replica of any shard. To run it standalone without the cluster's data,"
                             + " start it with an empty node.dataDir");
         }
-        List<String> obstacles =
-                StandaloneState.obstacles(
-                        store, held.from().node(), config.get(ClusterKeys.SHARDS));
+        List<String> obstacles = StandaloneState.obstacles(store, held.from().node(), shards);
         if (!obstacles.isEmpty()) {
             throw new StartException(
                     obstacles.getFirst()
@@ -97,12 +94,12 @@ final class ClusterExit {
         }
     }
 
-    private void leave(Store store, BootstrapStatus held, StoredBootstrapRecord bootstrapRecord) {
+    private void leave(
+            Store store, BootstrapStatus held, StoredBootstrapRecord bootstrapRecord, int shards) {
         try (Batch batch = store.newBatch()) {
             bootstrapRecord.forget(batch);
             if (StandaloneState.isReplicated(store)) {
-                StandaloneState.detach(
-                        store, held.from().node(), config.get(ClusterKeys.SHARDS), batch);
+                StandaloneState.detach(store, held.from().node(), shards, batch);
             } else {
                 store.write(batch);
                 store.sync();

@@ -98,17 +98,18 @@ public record Core(
      * @param refusals counts connections between nodes that were closed since there were too many
      */
     public static Core start(
-            EffectiveConfig effective,
+            EffectiveConfig configured,
             Environment environment,
             ShutdownStack parts,
             LongAdder refusals)
             throws StartException, ListenException {
-        CarillonConfig config = effective.config();
+
         // What is durable.
         Store store = parts.add("store", environment.openStore());
         Optional<DataVolume> volume = environment.volume(store);
-        int shardCount = config.get(ClusterKeys.SHARDS);
-        NodeRecord.check(store, shardCount);
+        int shardCount = NodeRecord.shards(store, configured.config());
+        EffectiveConfig effective = configured.withShards(shardCount);
+        CarillonConfig config = effective.config();
         GuardedClock time = new GuardedClock(environment.wallClock(), environment::monotonicMillis);
         LastKnownTime lastKnown =
                 volume.isPresent()
@@ -189,7 +190,8 @@ public record Core(
                                                 metadata.features(),
                                                 deployment.reattachMillis(),
                                                 connectorLimits.queues(),
-                                                environment.heapBytes())
+                                                environment.heapBytes(),
+                                                shardMetrics.shardsLed::get)
                                         .with(
                                                 Features.shards(config, connectors, time)
                                                         .withStreams(
@@ -240,6 +242,20 @@ public record Core(
                                                 readiness,
                                                 shards.diskSpace()::hasRoom,
                                                 environment)));
+        var _ =
+                deployment
+                        .adoptedShards()
+                        .thenAcceptAsync(
+                                count -> {
+                                    try {
+                                        NodeRecord.write(store, count);
+                                    } finally {
+                                        recovery.orElseThrow()
+                                                .restart()
+                                                .complete(StoreRecovery.Restart.REOPEN);
+                                    }
+                                },
+                                environment.background());
         return new Core(
                 config,
                 environment,

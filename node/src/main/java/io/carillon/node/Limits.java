@@ -30,6 +30,8 @@ import io.carillon.shard.api.ShardSettings;
 import io.carillon.storage.rocks.RocksSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /** The configuration in the words of the parts that it is for. */
 final class Limits {
@@ -37,6 +39,9 @@ final class Limits {
 
     /** Messages in shards' memory take that part of the heap, for each purpose. */
     private static final int SHARDS_PART = 8;
+
+    /** Larger shares would gain little, and overshoot the pool after a failover. */
+    private static final int MEMORY_SHARES_MIN = 16;
 
     private static final int STREAM_PAGES_PART = 16;
     private static final int PACKET_IDS = 65_535;
@@ -156,7 +161,8 @@ final class Limits {
             FeatureLevel features,
             long reattachMillis,
             InternalQueues internalQueues,
-            long heapBytes) {
+            long heapBytes,
+            IntSupplier shardsLed) {
         long nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
         int offlineMax =
                 config.get(MqttKeys.SESSIONS_OFFLINE_IN_MEMORY) / config.get(ClusterKeys.SHARDS);
@@ -169,7 +175,7 @@ final class Limits {
                 WAITING_FOR_DISK_MAX,
                 reattachMillis,
                 internalQueues,
-                config.memory().heapBytes() / SHARDS_PART / config.shardsPerNode(),
+                shardMemory(config, shardsLed),
                 new SessionLimits(
                         config.get(MqttKeys.SESSIONS_MAX_BYTES),
                         config.get(MqttKeys.SESSIONS_MAX_BYTES_PER_USER),
@@ -185,6 +191,20 @@ final class Limits {
                                 config.memory().heapBytes() / 2)),
                 ShardFeatures.NONE,
                 heapBytes / STREAM_PAGES_PART);
+    }
+
+    /** The shards that this node leads share one pool. Followers need none of it. */
+    static LongSupplier shardMemory(CarillonConfig config, IntSupplier shardsLed) {
+        long pool = config.memory().heapBytes() / SHARDS_PART;
+        int nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
+        int held = config.shardsPerNode();
+        int expected =
+                Math.min(
+                        held,
+                        Math.max(
+                                MEMORY_SHARES_MIN,
+                                Math.ceilDiv(config.get(ClusterKeys.SHARDS), nodes)));
+        return () -> pool / Math.clamp(shardsLed.getAsInt(), expected, held);
     }
 
     static RocksSettings store(CarillonConfig config) {

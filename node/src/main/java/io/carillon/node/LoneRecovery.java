@@ -76,6 +76,7 @@ final class LoneRecovery {
         BootstrapRecord cluster = held == null ? null : held.bootstrapRecord();
         if (held == null || cluster == null) {
             refuseStandalone();
+            shards = NodeRecord.shards(store, config);
         } else {
             self = held.from().node();
             shards = cluster.shards();

@@ -1,5 +1,7 @@
 package io.carillon.node;
 
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
@@ -19,6 +21,25 @@ final class NodeRecord {
 
     private NodeRecord() {}
 
+    /** The store's number of shards. A new store gets the configured one. */
+    static int shards(Store store, CarillonConfig config) throws StartException {
+        byte @Nullable [] stored = store.get(SPACE, SHARDS);
+        if (stored != null && !config.isGiven(ClusterKeys.SHARDS)) {
+            return ByteBuffer.wrap(stored).getInt();
+        }
+        check(store, config.get(ClusterKeys.SHARDS));
+        return config.get(ClusterKeys.SHARDS);
+    }
+
+    /** Only for a store without data. */
+    static void write(Store store, int shards) {
+        try (Batch batch = store.newBatch()) {
+            batch.put(SPACE, SHARDS, ByteBuffer.allocate(4).putInt(shards).array());
+            store.write(batch);
+        }
+        store.sync();
+    }
+
     /**
      * Writes the number of shards into a new store, or checks it against that of an older one.
      *
@@ -27,11 +48,7 @@ final class NodeRecord {
     static void check(Store store, int shards) throws StartException {
         byte @Nullable [] made = store.get(SPACE, SHARDS);
         if (made == null) {
-            try (Batch batch = store.newBatch()) {
-                batch.put(SPACE, SHARDS, ByteBuffer.allocate(4).putInt(shards).array());
-                store.write(batch);
-            }
-            store.sync();
+            write(store, shards);
             return;
         }
         int before = ByteBuffer.wrap(made).getInt();

@@ -5,6 +5,7 @@ import io.carillon.loop.NamedTask;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class ShardInbox implements Executor {
     private final Loop loop;
     private final String name;
     private final ArrayDeque<Request> held = new ArrayDeque<>();
+    private final AtomicLong requests = new AtomicLong();
     private boolean holding;
     private volatile boolean full;
 
@@ -45,6 +47,8 @@ final class ShardInbox implements Executor {
 
         @Override
         public void run() {
+            requests.setOpaque(requests.getPlain() + 1); // only the loop writes it
+
             if (!holding && held.isEmpty() && !mustWait(this)) {
                 task.run();
                 return;
@@ -106,6 +110,11 @@ final class ShardInbox implements Executor {
     /** True while QoS 0 messages must be dropped instead of held. Any thread. */
     boolean isFull() {
         return full;
+    }
+
+    /** How many requests have arrived. Any thread. */
+    long requests() {
+        return requests.getOpaque();
     }
 
     void hold() {

@@ -103,7 +103,7 @@ record ShardSite(
                 clock,
                 journal,
                 store,
-                new StoredQueues(number, store, journal, settings.memoryBytesMax(), metrics.queues),
+                new StoredQueues(number, store, journal, settings.memoryShare(), metrics.queues),
                 new Loans(number, store, journal, settings, diskSpace.budget()),
                 new RetainedMessages(number, store, journal::flush, settings.memoryBytesMax()),
                 trie,

@@ -286,6 +286,11 @@ public final class Shards implements SessionOwner, RetainedSource {
                 / Math.max(1, metrics.shardsLed.get());
     }
 
+    /** How many messages and commands a shard has received on this node. */
+    public long requests(int number) {
+        return shards[number].inbox().requests();
+    }
+
     public ShardMetrics metrics() {
         return metrics;
     }

@@ -53,7 +53,7 @@ final class EffectiveConfigTest {
     void textStaysText(String name) throws ConfigException {
         String yaml = Configs.effective("", Map.of(), "node.name=" + name).toYaml();
         assertTrue(yaml.startsWith("node:\n  name: '" + name + "' #"), yaml);
-        assertTrue(yaml.contains("\n  shards: 16\n"), yaml);
+        assertTrue(yaml.contains("\n  replicas: 3\n"), yaml);
         assertEquals(name, Configs.read(yaml).get(NodeKeys.NAME));
     }
 

@@ -3,6 +3,7 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Units;
@@ -82,6 +83,7 @@ final class PresetsTest {
         private final Object values;
         final int nodes;
         final int quorum;
+        final int shards;
         final CarillonConfig config;
 
         Preset(String name) throws IOException, InvalidValue, ConfigException {
@@ -92,6 +94,11 @@ final class PresetsTest {
                                             Path.of("../helm/carillon/presets", name + ".yaml")));
             nodes = (Integer) value("replicaCount");
             quorum = nodes / 2 + 1;
+            shards =
+                    ((Map<?, ?>) values).get("cluster") instanceof Map<?, ?> cluster
+                                    && cluster.get("shards") instanceof Integer count
+                            ? count
+                            : Integer.parseInt(ClusterKeys.SHARDS.standard());
             long limit =
                     Units.bytes("1MiB", "1TiB").parse(value("resources", "limits", "memory") + "B");
             long heapPercent = 50 * (limit - (150L << 20)) / limit; // as in lib/memory.sh
@@ -139,12 +146,16 @@ final class PresetsTest {
                 assertTrue(term.matches(), line);
                 double each =
                         Double.parseDouble(term.group(1)) * (term.group(2).isEmpty() ? 1 : 1e3);
-                bytes +=
-                        each
-                                * count(term.group(3), connected)
-                                / (line.contains("÷ nodes") ? running : 1);
+                bytes += each * count(term.group(3), connected) / divisor(line, running);
             }
             return bytes;
+        }
+
+        private int divisor(String term, int running) {
+            if (term.contains("÷ min(nodes, shards)")) {
+                return Math.min(running, shards);
+            }
+            return term.contains("÷ nodes") ? running : 1;
         }
 
         private long count(String quantity, long connected) {

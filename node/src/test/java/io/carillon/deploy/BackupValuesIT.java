@@ -135,6 +135,17 @@ final class BackupValuesIT {
         assertEquals("32", job.environment().get("CARILLON_CLUSTER_SHARDS"));
     }
 
+    @Test
+    void aRestoreAlsoUsesShardsThatExistingClustersIgnore() throws IOException {
+        Chart chart =
+                Chart.render(
+                        folder,
+                        "{restore: {claimName: c, file: a.zip}, cluster: {shards: 128, keepStoredShards: true}}");
+
+        var job = chart.get(V1Job.class, "carillon-restore").getSpec().getTemplate().getSpec();
+        assertEquals("128", new NodePod(chart, job).environment().get("CARILLON_CLUSTER_SHARDS"));
+    }
+
     /** Runs the Job's script against fake nodes, keeping two backups; returns its exit status. */
     private int backUp(String hosts) throws IOException, InterruptedException {
         for (String file : List.of(OLDEST, OLDER, FOREIGN, "." + OLDER + "123.part")) {

@@ -125,6 +125,15 @@ final class NodePodIT {
     }
 
     @Test
+    void theLargePresetLeavesAnExistingClusterItsShards() throws Exception {
+        CarillonConfig large =
+                NodePod.of(Chart.render(Chart.FOLDER.resolve("presets/large.yaml"))).config(folder);
+
+        assertEquals(128, large.get(ClusterKeys.SHARDS));
+        assertFalse(large.isGiven(ClusterKeys.SHARDS));
+    }
+
+    @Test
     void theZoneComesFromThePodUnlessItIsConfigured() throws Exception {
         CarillonConfig detected = NodePod.of(Chart.render()).config(folder);
         assertEquals("eu-central-1a", detected.get(ClusterKeys.ZONE));

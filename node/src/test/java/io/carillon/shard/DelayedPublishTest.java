@@ -200,7 +200,7 @@ class DelayedPublishTest {
                                 1_000,
                                 0,
                                 InternalQueues.of(Map.of()),
-                                500,
+                                () -> 500,
                                 SessionLimits.NONE,
                                 FEATURES,
                                 Long.MAX_VALUE));

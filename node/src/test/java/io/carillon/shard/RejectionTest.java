@@ -146,7 +146,7 @@ class RejectionTest {
                                 0,
                                 InternalQueues.of(
                                         Map.of(sink.clientId(), new QueueLimits(1, 100, false, 1))),
-                                1 << 20,
+                                () -> 1 << 20,
                                 SessionLimits.NONE,
                                 features,
                                 Long.MAX_VALUE));

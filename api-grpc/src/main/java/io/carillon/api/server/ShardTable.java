@@ -52,6 +52,7 @@ final class ShardTable {
         if (leader != null) {
             measured.setSessions(leader.getSessions())
                     .setRetainedMessages(leader.getRetainedMessages())
+                    .setRequestsPerSecond(leader.getRequestsPerSecond())
                     .setLogEntries(entries(leader));
         }
         for (Replica replica : shard.getReplicasList()) {

@@ -68,10 +68,12 @@ final class Promises {
     void endEarlierStarts(View reachable) {
         given.keySet()
                 .removeIf(
-                        each ->
-                                reachable.nodes().get(each.to()) instanceof Incarnation now
-                                        && each.start().disk().equals(now.disk())
-                                        && each.start().boot() < now.boot());
+                        each -> {
+                            Incarnation now = reachable.nodes().get(each.to());
+                            return now != null
+                                    && each.start().disk().equals(now.disk())
+                                    && each.start().boot() < now.boot();
+                        });
     }
 
     /** The node does not rely on anything any more. */

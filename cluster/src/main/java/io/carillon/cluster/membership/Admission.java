@@ -81,6 +81,10 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
     }
 
     private static String conflict(MemberCard member, MemberCard other) {
+        if (member.shards() != other.shards() && member.adoptsShards()) {
+            return "it has %d shards instead of %d; whichever node is empty restarts with the other's number"
+                    .formatted(member.shards(), other.shards());
+        }
         if (member.shards() != other.shards()) {
             return "it has cluster.shards "
                     + member.shards()

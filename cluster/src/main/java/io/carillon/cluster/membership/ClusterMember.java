@@ -98,7 +98,10 @@ public final class ClusterMember {
         HazelcastInstance hazelcast = launch(settings, members, interceptor, tls);
         ClusterMember member =
                 new ClusterMember(settings, loop, clock, members, linked, interceptor, hazelcast);
-        String refusal = Admission.of(member.cards()).refused().get(settings.card());
+        String refusal =
+                Admission.of(ShardCounts.ordered(settings.card(), member.cards()))
+                        .refused()
+                        .get(settings.card());
         if (refusal != null) {
             member.leave();
             throw new JoinFailed(
@@ -208,7 +211,12 @@ public final class ClusterMember {
                             all ->
                                     members.hasMajority()
                                             || members.isMajority(
-                                                    Admission.of(cards(all)).accepted().size()));
+                                                    Admission.of(
+                                                                    ShardCounts.ordered(
+                                                                            settings.card(),
+                                                                            cards(all)))
+                                                            .accepted()
+                                                            .size()));
             return HazelcastLauncher.member(config, tls);
         } catch (UnknownHostException e) {
             throw new JoinFailed(

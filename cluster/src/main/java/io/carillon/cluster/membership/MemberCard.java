@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *     zone, because they would move replicas in the middle of the upgrade that introduces it
  * @param settings what it has of those that all should share, by key; empty if it does not tell
  * @param featureLevel the highest that its release supports
+ * @param adoptsShards true if it started empty and without a configured number of shards
  */
 public record MemberCard(
         NodeId node,
@@ -29,7 +30,8 @@ public record MemberCard(
         String zone,
         boolean zoneDetected,
         Map<String, String> settings,
-        int featureLevel) {
+        int featureLevel,
+        boolean adoptsShards) {
     private static final String FEATURE_LEVEL = "carillon.featureLevel";
     private static final String NODE = "carillon.node";
     private static final String DISK = "carillon.disk";
@@ -38,6 +40,7 @@ public record MemberCard(
     private static final String PEER = "carillon.peer";
     private static final String RELEASE = "carillon.release";
     private static final String SHARDS = "carillon.shards";
+    private static final String ADOPTS_SHARDS = "carillon.adoptsShards";
     private static final String SIZE = "carillon.size";
     private static final String ZONE = "carillon.zone";
     private static final String DETECTED_ZONE = "carillon.detectedZone";
@@ -61,7 +64,18 @@ public record MemberCard(
             String zone,
             Map<String, String> settings,
             int featureLevel) {
-        this(node, incarnation, peer, release, shards, size, zone, false, settings, featureLevel);
+        this(
+                node,
+                incarnation,
+                peer,
+                release,
+                shards,
+                size,
+                zone,
+                false,
+                settings,
+                featureLevel,
+                false);
     }
 
     /** Of a node that tells no settings. */
@@ -86,6 +100,9 @@ public record MemberCard(
         attributes.put(PEER, peer.toString());
         attributes.put(RELEASE, release.toString());
         attributes.put(SHARDS, Integer.toString(shards));
+        if (adoptsShards) {
+            attributes.put(ADOPTS_SHARDS, "true");
+        }
         attributes.put(SIZE, Integer.toString(size));
         attributes.put(zoneDetected ? DETECTED_ZONE : ZONE, zone);
         attributes.put(FEATURE_LEVEL, Integer.toString(featureLevel));
@@ -112,7 +129,8 @@ public record MemberCard(
                 attributes.getOrDefault(DETECTED_ZONE, attributes.getOrDefault(ZONE, "")),
                 attributes.containsKey(DETECTED_ZONE),
                 settings(attributes),
-                Integer.parseInt(attributes.getOrDefault(FEATURE_LEVEL, "1")));
+                Integer.parseInt(attributes.getOrDefault(FEATURE_LEVEL, "1")),
+                attributes.containsKey(ADOPTS_SHARDS));
     }
 
     private static Map<String, String> settings(Map<String, String> attributes) {

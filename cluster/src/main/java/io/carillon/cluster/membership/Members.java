@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +55,8 @@ public final class Members {
     private final Map<NodeId, Peer> present = new LinkedHashMap<>();
     private Map<MemberCard, String> refused = Map.of();
     private boolean expelled;
+    private IntPredicate adoptsShards;
+    private boolean restarting;
     private Predicate<Peer> vouched = _ -> false;
 
     /** The last list. */
@@ -77,6 +80,7 @@ public final class Members {
         this.loop = loop;
         this.clock = clock;
         this.self = self;
+        this.adoptsShards = _ -> true;
         this.settings = new CommonSettings(self);
         this.size = self.size();
         this.configured = self.size();
@@ -190,6 +194,20 @@ public final class Members {
         take();
     }
 
+    /**
+     * Reports that the others have another number of shards. The handler returns true if this node
+     * restarts with it. On the loop.
+     */
+    public void onOtherShardCount(IntPredicate handler) {
+        loop.assertInside();
+        adoptsShards =
+                count -> {
+                    restarting = handler.test(count);
+                    return restarting;
+                };
+        take();
+    }
+
     /** Treats exactly these nodes as down, even while they are listed. On the loop. */
     public void suspend(Set<Incarnation> silent) {
         loop.assertInside();
@@ -201,7 +219,14 @@ public final class Members {
         if (expelled) {
             return;
         }
-        Admission admission = Admission.of(listed, featureLevel);
+        int shards = self.adoptsShards() ? ShardCounts.preferred(self, listed) : self.shards();
+        if (restarting || (shards != self.shards() && adoptsShards.test(shards))) {
+            // Other empty nodes must not bootstrap a second cluster with this one meanwhile.
+            compare(Map.of(), Set.of());
+            tellMajority();
+            return;
+        }
+        Admission admission = Admission.of(ShardCounts.ordered(self, listed), featureLevel);
         String reason = admission.refused().get(self);
         if (reason != null) {
             expel(reason);

@@ -65,6 +65,9 @@ public final class PeerMessageType {
     /** A request that exchanges the secrets of TLS session tickets. From feature level 4 on. */
     public static final byte TICKET_SECRETS = 22;
 
+    /** The request rates of the shards led there; lossy. From feature level 4 on. */
+    public static final byte SHARD_LOADS = 23;
+
     /** A request: where are these clients connected? From feature level 4 on. */
     public static final byte LOCATE = 26;
 

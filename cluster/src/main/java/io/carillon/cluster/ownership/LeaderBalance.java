@@ -5,14 +5,17 @@ import io.carillon.cluster.ShardId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which leadership a node gives away next, so that fit nodes lead equally many shards, to
- * within one as far as the followers allow, and nodes that are not fit lead none.
+ * within one as far as the followers allow, and nodes that are not fit lead none. Hot shards are
+ * left to {@link HotShardBalance}.
  *
  * <p>The same view gives the same next step for the whole cluster on every node, and only the node
  * that gives takes it: nobody coordinates, and it is one at a time. Two nodes with different views
@@ -23,6 +26,8 @@ public final class LeaderBalance {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final LeaderBalanceSettings settings;
+    private final Supplier<ShardLoads> shardLoads;
+    private final HotShardBalance hot = new HotShardBalance();
 
     /** Shards that were moved, or could not be, and when, in milliseconds. */
     private final Map<ShardId, Long> tried = new HashMap<>();
@@ -30,7 +35,8 @@ public final class LeaderBalance {
     private long unevenSinceMillis = NEVER;
     private long pausedUntilMillis = NEVER;
 
-    public LeaderBalance(LeaderBalanceSettings settings) {
+    public LeaderBalance(LeaderBalanceSettings settings, Supplier<ShardLoads> shardLoads) {
+        this.shardLoads = shardLoads;
         this.settings = settings;
     }
 
@@ -52,13 +58,28 @@ public final class LeaderBalance {
         if (nowMillis < pausedUntilMillis) {
             return null;
         }
-        List<Ownership> movable = rested(shards, nowMillis, settings.restMillis());
+        ShardLoads rates = shardLoads.get();
+        Transfer byLoad = hot.next(nowMillis, self, shards, fit, rates);
+        if (byLoad != null) {
+            return byLoad;
+        }
+        List<Ownership> movable =
+                rested(shards, nowMillis, settings.restMillis()).stream()
+                        .filter(each -> !rates.isHot(each.shard()))
+                        .toList();
+        Map<NodeId, Set<NodeId>> receivers = new HashMap<>();
+        for (Ownership each : movable) {
+            NodeId leader = each.leader();
+            if (leader != null) {
+                receivers.computeIfAbsent(leader, _ -> new HashSet<>()).addAll(each.inSync());
+            }
+        }
         List<NodeId> nodes = fit.stream().sorted().toList();
         LoadBalancing.Step<NodeId> step =
                 LoadBalancing.next(
                         nodes,
                         node -> loads.getOrDefault(node, 0),
-                        (from, to) -> transfer(movable, from, to, 0) != null);
+                        (from, to) -> receivers.getOrDefault(from, Set.of()).contains(to));
         if (step == null) {
             unevenSinceMillis = NEVER;
             return null;
@@ -77,6 +98,9 @@ public final class LeaderBalance {
     public void ended(Transfer transfer, long nowMillis) {
         pausedUntilMillis = nowMillis + settings.pauseMillis();
         tried.put(transfer.shard(), nowMillis);
+        if (shardLoads.get().isHot(transfer.shard())) {
+            hot.ended(transfer, nowMillis);
+        }
     }
 
     /** The shards that were not tried for so long, by number. */

@@ -10,6 +10,7 @@ import io.carillon.cluster.ownership.LeaderBalance;
 import io.carillon.cluster.ownership.LeaderBalanceLoop;
 import io.carillon.cluster.ownership.LeaderBalanceSettings;
 import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.ShardLoads;
 import io.carillon.cluster.ownership.Stability;
 import io.carillon.cluster.ownership.Transfers;
 import java.util.HashSet;
@@ -60,6 +61,7 @@ public final class LeadershipHandover {
             HealthProtocol health,
             BooleanSupplier allShardsServe,
             LongSupplier sessionsPerShard,
+            Supplier<ShardLoads> loads,
             Transfers paced) {
         this.sessionsPerShard = sessionsPerShard;
         this.allShardsServe = allShardsServe;
@@ -73,7 +75,7 @@ public final class LeadershipHandover {
         this.balance =
                 new LeaderBalanceLoop(
                         self,
-                        new LeaderBalance(LeaderBalanceSettings.forShards(leaders.shards())),
+                        new LeaderBalance(LeaderBalanceSettings.forShards(leaders.shards()), loads),
                         leaders,
                         this::eligible,
                         this::isStable,

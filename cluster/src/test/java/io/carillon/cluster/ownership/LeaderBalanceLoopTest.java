@@ -101,7 +101,7 @@ class LeaderBalanceLoopTest {
         LeaderBalanceLoop started =
                 new LeaderBalanceLoop(
                         Cases.node(node),
-                        new LeaderBalance(LeaderBalanceSettings.DEFAULT),
+                        new LeaderBalance(LeaderBalanceSettings.DEFAULT, () -> ShardLoads.NONE),
                         views.get(node),
                         () -> fit,
                         () -> stable,

@@ -26,7 +26,7 @@ class LeaderBalanceTest {
             new LeaderBalanceSettings(5_000, 1_000, 30_000);
     private static final Set<NodeId> ALL = Set.of(Cases.node(0), Cases.node(1), Cases.node(2));
 
-    private final LeaderBalance balance = new LeaderBalance(SETTINGS);
+    private final LeaderBalance balance = new LeaderBalance(SETTINGS, () -> ShardLoads.NONE);
     private final List<Ownership> shards = new ArrayList<>();
     private long nowMillis;
     private int transfers;

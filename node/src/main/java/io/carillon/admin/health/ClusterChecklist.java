@@ -60,6 +60,7 @@ final class ClusterChecklist {
                             "The upgrade is not finalized, so new features are off.",
                             "Upgrade all nodes, then run carillonctl cluster finalize."));
         }
+        found.addAll(ShardChecklist.check(cluster, shards));
         if (!cluster.hasLastBackup()) {
             found.add(
                     warning(

@@ -51,7 +51,14 @@ public final class ClusterKeys {
                     "cluster.shards",
                     Types.integer(1, 1024),
                     "16",
-                    "Number of shards (partitions) of durable state; fixed when the data directory is created");
+                    "Number of shards (partitions) of durable state; fixed when the data directory is created. If it is not set, a node uses the number of its data directory, or of the cluster that it joins");
+
+    public static final Key<Integer> INITIAL_SHARDS =
+            KEYS.optional(
+                    "cluster.initialShards",
+                    Types.integer(1, 1024),
+                    "64",
+                    "Number of shards of a new or restored cluster, unless cluster.shards is set. Existing clusters ignore it");
 
     public static final Key<Integer> REPLICAS =
             KEYS.clusterWide(

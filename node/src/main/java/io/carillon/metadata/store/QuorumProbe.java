@@ -71,9 +71,11 @@ final class QuorumProbe {
                             probe.digest() == digest()
                                     ? new SameHeads(probe.sentMillis())
                                     : heads(probe.sentMillis())));
-        } else if (message instanceof SameHeads same
-                && rounds.get(same.probeMillis()) instanceof Round round) {
-            count(round.own());
+        } else if (message instanceof SameHeads same) {
+            Round round = rounds.get(same.probeMillis());
+            if (round != null) {
+                count(round.own());
+            }
         } else if (message instanceof Heads heads) {
             count(heads);
         }

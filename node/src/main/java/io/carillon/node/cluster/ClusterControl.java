@@ -111,7 +111,11 @@ final class ClusterControl implements ClusterAdmin {
         ShardsDescription.Builder all = ShardsDescription.newBuilder();
         core.leaders().all().forEach(each -> all.addShards(ShardFacts.of(each)));
         for (ReplicaStats each : log.replicas()) {
-            all.addHeld(ShardFacts.of(each, await(sizes.apply(each.shard().number()))));
+            all.addHeld(
+                    ShardFacts.of(
+                            each,
+                            await(sizes.apply(each.shard().number())),
+                            core.loads().of(each.shard())));
         }
         return all.build();
     }

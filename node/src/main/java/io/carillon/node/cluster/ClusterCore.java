@@ -10,6 +10,7 @@ import io.carillon.cluster.ownership.ClusterHealth;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.cluster.ownership.ShardLoads;
 import io.carillon.cluster.protocol.LiveIncarnations;
 import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.cluster.protocol.Starts;
@@ -215,6 +216,12 @@ public final class ClusterCore {
     /** Who leads which shard, as far as this node has heard. */
     Leaders leaders() {
         return leaderships.leaders();
+    }
+
+    /** Any thread. */
+    ShardLoads loads() {
+        ClusterProtocols met = protocols;
+        return met == null ? ShardLoads.NONE : met.loads();
     }
 
     /** What becomes of nodes; null before {@link #join}. Any thread. */

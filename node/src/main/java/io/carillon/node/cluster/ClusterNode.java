@@ -97,6 +97,7 @@ public final class ClusterNode implements Deployment {
     private final Optional<StatefulSetScaling> statefulSet;
     private final Consumer<@Nullable String> readiness;
     private final FeatureLevel features;
+    private final CompletableFuture<Integer> adoptedShards = new CompletableFuture<>();
     private volatile @Nullable Membership member;
     private @Nullable SharedBans bans;
 
@@ -384,7 +385,7 @@ public final class ClusterNode implements Deployment {
                 setup.core().placement().voter(),
                 log);
         CompletableFuture<Void> finalized = features.reached(Capability.LINKED_MEMBERSHIP);
-        MemberSettings settings = setup.member(links.port());
+        MemberSettings settings = setup.member(links.port(), isBlank());
         Membership joining;
         try {
             joining =
@@ -414,6 +415,10 @@ public final class ClusterNode implements Deployment {
         }
         onLoop(
                 () -> {
+                    joining.members().onOtherShardCount(this::adoptShards);
+                    if (adoptedShards.isDone()) {
+                        return this;
+                    }
                     core.join(
                             new ClusterServices(
                                     joining.members(),
@@ -439,6 +444,24 @@ public final class ClusterNode implements Deployment {
                 wasMember
                         || core.joined().state() == Future.State.SUCCESS
                         || links.findsOlderRelease(new InetSocketAddress(host, peerPort));
+    }
+
+    private boolean isBlank() {
+        return StandaloneData.isBlank(store, setup.config().get(ClusterKeys.SHARDS));
+    }
+
+    private boolean adoptShards(int count) {
+        if (!isBlank()) {
+            return false;
+        }
+        LOG.info("the cluster has {} shards; this empty node restarts with that number", count);
+        adoptedShards.complete(count);
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Integer> adoptedShards() {
+        return adoptedShards;
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.DiskState;
 import io.carillon.cluster.ownership.Ownership;
+import io.carillon.cluster.ownership.ShardLoads;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
@@ -27,6 +28,7 @@ import io.carillon.cluster.protocol.HealthProtocol;
 import io.carillon.cluster.protocol.LeadershipHandover;
 import io.carillon.cluster.protocol.LeaseProtocol;
 import io.carillon.cluster.protocol.LiveIncarnations;
+import io.carillon.cluster.protocol.LoadProtocol;
 import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.cluster.protocol.RouteProtocol;
 import io.carillon.cluster.protocol.Starts;
@@ -35,6 +37,7 @@ import io.carillon.cluster.scaling.Scaling;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.node.cluster.leaders.Leaderships;
 import io.carillon.node.cluster.leaders.PacedTransfers;
 import io.carillon.node.cluster.leaders.ShardOpener;
@@ -88,6 +91,7 @@ final class ClusterProtocols {
     private final ReadinessMonitor readiness;
     private final Drain drain;
     private final HealthProtocol health;
+    private final LoadProtocol load;
     private final MetadataProtocol metadata;
 
     /**
@@ -185,6 +189,12 @@ final class ClusterProtocols {
                         this::diskState,
                         settings.failureTimeout());
         parts.metrics().health(health);
+        load =
+                new LoadProtocol(
+                        host,
+                        leaderships.leaders(),
+                        traffic.shards()::requests,
+                        traffic.shards().features().gate(Capability.SHARD_LOADS));
     }
 
     private DiskState diskState() {
@@ -318,6 +328,7 @@ final class ClusterProtocols {
                         health,
                         traffic.sessions()::allShardsServe,
                         traffic.shards()::sessionsPerShard,
+                        load::loads,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
         scaling.start(bootstrapRecord.founders());
         metadata.start(
@@ -361,6 +372,11 @@ final class ClusterProtocols {
     /** The members that have announced their shutdown. Any thread. */
     Set<NodeId> stopping() {
         return others.leaving();
+    }
+
+    /** Any thread. */
+    ShardLoads loads() {
+        return load.loads();
     }
 
     Drain drain() {

@@ -101,7 +101,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
      *
      * @param peerPort at which its links listen, now that they do
      */
-    MemberSettings member(int peerPort) {
+    MemberSettings member(int peerPort, boolean isBlank) {
         BindAddress peer =
                 config.addresses()
                         .peerPublicAddress()
@@ -117,7 +117,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                         zone(),
                         !zone().isEmpty() && !config.isGiven(ClusterKeys.ZONE),
                         config.clusterWide(),
-                        FeatureLevel.LATEST);
+                        FeatureLevel.LATEST,
+                        isBlank && !config.isGiven(ClusterKeys.SHARDS));
         return new MemberSettings(
                 config.get(ClusterKeys.NAME),
                 card,

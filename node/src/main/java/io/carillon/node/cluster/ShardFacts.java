@@ -32,12 +32,13 @@ final class ShardFacts {
         return shard.build();
     }
 
-    static HeldReplica of(ReplicaStats stats, ShardSize size) {
+    static HeldReplica of(ReplicaStats stats, ShardSize size, int requestsPerSecond) {
         return HeldReplica.newBuilder()
                 .setShard(stats.shard().number())
                 .setGeneration(stats.generation())
                 .setFirstIndex(stats.firstIndex())
                 .setLastIndex(stats.lastIndex())
+                .setRequestsPerSecond(requestsPerSecond)
                 .setSessions(size.sessions())
                 .setRetainedMessages(size.retainedMessages())
                 .build();

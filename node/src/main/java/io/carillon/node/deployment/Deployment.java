@@ -157,4 +157,9 @@ public interface Deployment extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Completes if this empty node has to restart with its cluster's number of shards. */
+    default CompletableFuture<Integer> adoptedShards() {
+        return new CompletableFuture<>();
+    }
 }

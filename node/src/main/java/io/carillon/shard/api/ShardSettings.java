@@ -4,6 +4,7 @@ import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.QueueLimits;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * The limits of a shard.
@@ -18,8 +19,8 @@ import java.util.Map;
  *     before it takes those it doesn't hear of for broken; 0 on a node that stands alone, where
  *     none outlives the leader
  * @param ownQueues the limits of sinks and bridges
- * @param memoryBytesMax messages that are in memory: read ahead for clients, read for several of
- *     them, or waiting for room on the disk, each
+ * @param memoryShare messages that are in memory: read ahead for clients, read for several of them,
+ *     or waiting for room on the disk, each
  * @param sessions what durable sessions may take
  * @param pageBytesMax the memory for the pages of all stream readers of a node
  */
@@ -32,7 +33,7 @@ public record ShardSettings(
         int waitingMax,
         long reattachMillis,
         InternalQueues ownQueues,
-        long memoryBytesMax,
+        LongSupplier memoryShare,
         SessionLimits sessions,
         ShardFeatures features,
         long pageBytesMax) {
@@ -57,7 +58,7 @@ public record ShardSettings(
                 waitingMax,
                 reattachMillis,
                 ownQueues,
-                memoryBytesMax,
+                () -> memoryBytesMax,
                 sessions,
                 ShardFeatures.NONE,
                 Long.MAX_VALUE);
@@ -103,6 +104,11 @@ public record ShardSettings(
                 0);
     }
 
+    /** It changes with the number of shards that the node leads. */
+    public long memoryBytesMax() {
+        return memoryShare.getAsLong();
+    }
+
     /** How much may wait for that client. */
     public QueueLimits queue(String clientId) {
         return ownQueues.limits(clientId, queue);
@@ -140,7 +146,7 @@ public record ShardSettings(
                 waitingMax,
                 reattachMillis,
                 ownQueues,
-                memoryBytesMax,
+                memoryShare,
                 sessions,
                 enabled,
                 pageBytesMax);
@@ -156,7 +162,7 @@ public record ShardSettings(
                 waitingMax,
                 reattachMillis,
                 ownQueues,
-                perShard,
+                () -> perShard,
                 sessions,
                 features,
                 forPages);

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,19 +82,19 @@ public final class StoredQueues implements QueueStore {
     /** Messages in memory, as their clients are soon to get them. */
     private long readAheadBytes;
 
-    private final long readAheadBytesMax;
+    private final LongSupplier readAheadBytesMax;
 
     public StoredQueues(
             int shard,
             StoreView store,
             Journal journal,
-            long memoryBytesMax,
+            LongSupplier memoryBytesMax,
             QueueCounters counters) {
         this.counters = counters;
         this.readAheadBytesMax = memoryBytesMax;
         this.store = store;
         this.journal = journal;
-        this.blocks = new Blocks(shard, store, memoryBytesMax);
+        this.blocks = new Blocks(shard, store, memoryBytesMax.getAsLong());
     }
 
     /**
@@ -328,7 +329,7 @@ public final class StoredQueues implements QueueStore {
 
     @Override
     public boolean isMemoryFull() {
-        return readAheadBytes > readAheadBytesMax;
+        return readAheadBytes > readAheadBytesMax.getAsLong();
     }
 
     @Override

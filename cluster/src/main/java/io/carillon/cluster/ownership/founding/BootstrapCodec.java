@@ -10,7 +10,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link BootstrapStatus} as bytes, with a version in front, on disk and between nodes. */
@@ -79,10 +81,11 @@ public final class BootstrapCodec {
             throws IOException {
         out.writeUTF(bootstrapRecord.cluster());
         out.writeByte(bootstrapRecord.replicas());
-        List<Voter> founders =
-                bootstrapRecord.founders().stream().map(NodePlacement::voter).toList();
-        out.writeShort(founders.size());
+        int next = 0;
+        Map<Voter, Integer> numbers = new HashMap<>();
+        out.writeShort(bootstrapRecord.founders().size());
         for (NodePlacement founder : bootstrapRecord.founders()) {
+            numbers.putIfAbsent(founder.voter(), next++);
             founder.voter().writeTo(out);
             out.writeUTF(founder.zone());
         }
@@ -90,7 +93,7 @@ public final class BootstrapCodec {
         for (List<Voter> voters : bootstrapRecord.map().voters()) {
             out.writeByte(voters.size());
             for (Voter voter : voters) {
-                out.writeShort(founders.indexOf(voter));
+                out.writeShort(numbers.getOrDefault(voter, -1));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.carillon.node.cluster.messaging;
 import io.carillon.budget.BudgetReport;
 import io.carillon.budget.DiskBudget;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -88,13 +90,25 @@ public final class DiskProtocol {
 
     private void updateBudget() {
         Map<Integer, Integer> voters = new HashMap<>();
-        leaders.all().forEach(each -> voters.put(each.shard().number(), each.voters().size()));
+        Map<NodeId, BitSet> held = new HashMap<>();
+        for (Ownership each : leaders.all()) {
+            int shard = each.shard().number();
+            voters.put(shard, each.voters().size());
+            each.voters()
+                    .forEach(
+                            voter ->
+                                    held.computeIfAbsent(voter.node(), _ -> new BitSet())
+                                            .set(shard));
+        }
+        Function<NodeId, IntPredicate> replicas =
+                node -> held.getOrDefault(node, new BitSet())::get;
         List<DiskBudget.Node> others = new ArrayList<>();
-        reports.forEach((node, report) -> others.add(new DiskBudget.Node(report, replicas(node))));
+        reports.forEach(
+                (node, report) -> others.add(new DiskBudget.Node(report, replicas.apply(node))));
         shards.diskSpace()
                 .budget()
                 .setCluster(
-                        replicas(sender.self()),
+                        replicas.apply(sender.self()),
                         shard -> voters.getOrDefault(shard, Integer.MAX_VALUE),
                         others);
     }
@@ -151,7 +165,10 @@ public final class DiskProtocol {
             long missing =
                     shard.voters().size() / 2
                             + 1
-                            - withRoom.stream().filter(shard::isHeldBy).count();
+                            - shard.voters().stream()
+                                    .map(Voter::node)
+                                    .filter(withRoom::contains)
+                                    .count();
             independent.set(shard.shard().number(), missing <= 0);
             blocked.set(
                     shard.shard().number(),
@@ -160,11 +177,5 @@ public final class DiskProtocol {
         }
         return new DiskSpace.Peers(
                 blocked, independent, full.stream().map(NodeId::name).sorted().toList());
-    }
-
-    private IntPredicate replicas(NodeId node) {
-        BitSet held = new BitSet();
-        leaders.all().forEach(shard -> held.set(shard.shard().number(), shard.isHeldBy(node)));
-        return held::get;
     }
 }

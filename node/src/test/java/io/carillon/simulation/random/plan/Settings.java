@@ -66,6 +66,10 @@ public final class Settings {
         if (plan.nodes() > 2 && plan.chance("zones", 30)) {
             own.put("cluster.zone", "zone-" + number % 3);
         }
+        if (number >= plan.nodes() && plan.chance("adopted shards", 50)) {
+            own.remove("cluster.shards");
+            own.put("cluster.initialShards", String.valueOf(plan.shards() % 16 + 1));
+        }
         return own;
     }
 
