@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
@@ -149,32 +148,6 @@ class SlowLinkTest {
         device.assertReceived(64);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 0, 11", "false, 0, 11", "true, 300, 3"})
-    void aNearbyClientDoesNotWaitForItsFirstBatch(boolean clean, int roundTrip, int expected) {
-        start(Map.of());
-        Device device = new Device(clean, 60, roundTrip).subscribe();
-        device.acknowledges = false;
-        backend.publish(QoS.AT_LEAST_ONCE, 4_000, 10);
-        world.pass(100);
-        backend.publish(QoS.AT_MOST_ONCE, 10, 1);
-        world.pass(900);
-        assertEquals(expected, device.numbers.size());
-    }
-
-    @Test
-    void aNearbyClientOnASlowLinkGetsItsPingResponses() {
-        start(Map.of());
-        Device device = new Device(true, 30, 0).subscribe();
-        device.socket.shape(1, 2_500);
-        backend.publish(QoS.AT_LEAST_ONCE, 8_000, 40);
-        while (device.numbers.size() < 40) {
-            int before = device.pings;
-            device.send(new Pingreq());
-            assertTrue(world.passUntil(20_000, () -> device.pings > before), "no PINGRESP");
-        }
-    }
-
     @Test
     void aSmallMessageDoesNotWaitWhileALargeOneIsProcessed() {
         start(Map.of());
@@ -243,15 +216,10 @@ class SlowLinkTest {
         final ClientCodec codec = new ClientCodec(MqttVersion.V3_1_1, world.clock());
         final List<Integer> numbers = new ArrayList<>();
         boolean acknowledges = true;
-        boolean connected;
         boolean unsubscribed;
         int pings;
 
         Device(boolean clean, int keepAlive) {
-            this(clean, keepAlive, 100);
-        }
-
-        Device(boolean clean, int keepAlive, int millisAfterConnack) {
             send(
                     new Connect(
                             MqttVersion.V3_1_1,
@@ -262,10 +230,7 @@ class SlowLinkTest {
                             null,
                             null,
                             ConnectProperties.DEFAULT));
-            for (int i = 0; i < 1_000 && !connected; i++) {
-                world.pass(1);
-            }
-            world.pass(millisAfterConnack);
+            world.pass(100);
         }
 
         Device subscribe() {
@@ -310,7 +275,6 @@ class SlowLinkTest {
                 }
                 case Pubrec pubrec -> send(new Pubrel(pubrec.packetId()));
                 case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
-                case Connack _ -> connected = true;
                 case Pingresp _ -> pings++;
                 case Unsuback _ -> unsubscribed = true;
                 default -> {}

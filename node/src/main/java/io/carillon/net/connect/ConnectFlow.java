@@ -359,9 +359,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         broker.decoderLimits(),
                         verdict.data()));
         connection.count(NetCount.CONNECTS_ACCEPTED);
-        if (!connection.hasPendingInput()) {
-            connection.out().measureRoundTrip();
-        }
+
         ConnectedStage stage =
                 new ConnectedStage(connection, broker, open, client, agreed, attached);
         connection.stage(stage);

@@ -275,10 +275,6 @@ public final class ClientConnection implements Watcher.Party {
         return gone != null;
     }
 
-    public boolean hasPendingInput() {
-        return !input.isEmpty();
-    }
-
     public boolean hasPendingPublish() {
         return input.contains(Input.PUBLISH);
     }
@@ -306,7 +302,6 @@ public final class ClientConnection implements Watcher.Party {
         }
         int count = bytes.readableBytes();
         bytesIn += count;
-        out.bytesReceived();
         deliveryLoop.counts().add(NetCount.BYTES_RECEIVED, count);
         input.add(bytes, context.alloc());
         process();

@@ -46,11 +46,6 @@ public final class Outbound implements TurnWriter {
     /** An alias takes that much itself. */
     private static final int ALIAS_BYTES = 3;
 
-    /** The headers of two TCP segments alone take twice as long at 20 kbit/s. */
-    private static final long NEARBY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    private static final long NOT_MEASURING = Long.MIN_VALUE;
-
     private final ChannelHandlerContext context;
     private final EventLoopDelivery deliveryLoop;
     private final InstantSource clock;
@@ -65,12 +60,6 @@ public final class Outbound implements TurnWriter {
     private @Nullable SendPacer pacer;
 
     private boolean paced;
-
-    /** When CONNACK was sent, until the client's next packet. */
-    private long connackNanos = NOT_MEASURING;
-
-    private boolean connackUnsent;
-    private boolean nearby;
     private int windowKeepAliveSeconds;
 
     /** The channel was seen to take more, and has been given nothing since. */
@@ -126,27 +115,8 @@ public final class Outbound implements TurnWriter {
         }
     }
 
-    /** Takes the client's next packet as its response to CONNACK. */
-    public void measureRoundTrip() {
-        connackUnsent = true;
-    }
-
-    /** Before decoding, whose time is not the client's. */
-    void bytesReceived() {
-        if (connackNanos != NOT_MEASURING) {
-            nearby = nowNanos() - connackNanos <= NEARBY_NANOS;
-        }
-    }
-
     /** Sees each packet from the client. */
     void received(Packet packet) {
-        connackUnsent = false;
-        if (connackNanos != NOT_MEASURING) {
-            connackNanos = NOT_MEASURING;
-            if (nearby && pacer != null) {
-                pacer.clientIsNearby();
-            }
-        }
         if (pacer != null && (packet instanceof Puback || packet instanceof Pubrec)) {
             pacer.acknowledged();
         }
@@ -192,9 +162,6 @@ public final class Outbound implements TurnWriter {
                             bytesMax,
                             windowKeepAliveSeconds,
                             this::flushLater);
-            if (nearby) {
-                pacer.clientIsNearby();
-            }
         }
         Packet aliased = aliases > 0 && packet instanceof Publish publish ? alias(publish) : packet;
         if (encode(aliased, encoder) == 0) {
@@ -385,10 +352,6 @@ public final class Outbound implements TurnWriter {
             pacer.send(full);
         } else {
             var _ = context.writeAndFlush(full, context.voidPromise());
-        }
-        if (connackUnsent) {
-            connackUnsent = false;
-            connackNanos = nowNanos();
         }
     }
 

@@ -25,11 +25,6 @@ final class ByteWindow {
     /** What may precede the first message on a TLS connection. */
     private static final int SESSION_TICKETS_BYTES = 3 << 10;
 
-    /** What a short round trip rules out is a link below 20 kbit/s, not a slow one in general. */
-    private static final int NEARBY_BYTES_PER_SECOND = 2_500;
-
-    private static final long NEARBY_SILENCE_NANOS = QUEUEING_NANOS / 4;
-
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final class Sent {
@@ -57,11 +52,6 @@ final class ByteWindow {
     /** The last acknowledgement, or the start of this flight. */
     private long silentSinceNanos;
 
-    private boolean nearby;
-
-    /** A higher limit until the next acknowledgement. */
-    private long widenedBytes;
-
     private boolean suspended;
     private boolean delaysAcknowledgements;
 
@@ -77,12 +67,8 @@ final class ByteWindow {
         latencyNanosMax = SECONDS.toNanos(Math.clamp(keepAliveSeconds / 2, 4, 30));
     }
 
-    void clientIsNearby() {
-        nearby = true;
-    }
-
     boolean hasRoom() {
-        return flightBytes < Math.max(limitBytes, widenedBytes) || suspended;
+        return flightBytes < limitBytes || suspended;
     }
 
     /** A few bytes may follow one large message: the client may need them to process it. */
@@ -138,7 +124,6 @@ final class ByteWindow {
         flightBytes -= sent.bytes;
         silentSinceNanos = nowNanos;
         suspended = false;
-        widenedBytes = 0;
         adapt(sent, Math.max(1, nowNanos - sent.nanos));
         return true;
     }
@@ -148,7 +133,6 @@ final class ByteWindow {
         roundTripNanos = Math.min(roundTripNanos, latencyNanos);
         double bytesPerNano = (double) sent.flightBytes / latencyNanos;
         if (latencyNanos > latencyNanosMax) {
-            nearby = false;
             limitBytes =
                     Math.clamp((long) (bytesPerNano * latencyNanosMax), initialBytes, limitBytes);
             return;
@@ -178,21 +162,14 @@ final class ByteWindow {
         if (oldest == null || hasRoom()) {
             return;
         }
-        if (nearby && nowNanos - silentSinceNanos >= NEARBY_SILENCE_NANOS) {
-            widenedBytes =
-                    (long) initialBytes * NEARBY_BYTES_PER_SECOND / SlowestLink.BYTES_PER_SECOND;
-        }
-        long bytes = bytesUntilAcknowledgement(oldest);
-        long transferNanos =
-                nearby
-                        ? SECONDS.toNanos(bytes) / NEARBY_BYTES_PER_SECOND
-                        : SlowestLink.nanosFor(bytes);
         long patienceNanos =
                 oldest.bytes >= LARGE_BYTES && roundTripNanos == UNKNOWN
                         ? QUEUEING_NANOS
                         : Math.min(
                                 latencyNanosMax,
-                                SlowestLink.ROUND_TRIP_NANOS + transferNanos + QUEUEING_NANOS);
+                                SlowestLink.ROUND_TRIP_NANOS
+                                        + SlowestLink.nanosFor(bytesUntilAcknowledgement(oldest))
+                                        + QUEUEING_NANOS);
         if (nowNanos - silentSinceNanos >= patienceNanos) {
             suspended = true;
             delaysAcknowledgements = true;

@@ -70,12 +70,6 @@ public final class SendPacer extends Timeouts.Entry {
         progressNanos = socket.nowNanos();
     }
 
-    public void clientIsNearby() {
-        if (window != null) {
-            window.clientIsNearby();
-        }
-    }
-
     public void removeWindow() {
         window = null;
     }
