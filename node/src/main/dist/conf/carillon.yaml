@@ -481,6 +481,8 @@ cluster:
   #initialShards: 64 # example
   # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none
   #replicas: 3
+  # Threads for replication and forwarding, each with its own connection to every node. Default: half the CPU cores, or 0 below four cores, where one thread also carries the data
+  #lanes: 4 # example
   # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers
   #founders: node-1, node-2, node-3 # example
   # This node's failure domain, such as an availability zone or rack; replicas are spread across zones

@@ -335,7 +335,7 @@ public record Core(
                 settings.sync(),
                 eventLoops,
                 time,
-                new PortGuard("cluster.peerBind", refusals),
+                new PortGuard("cluster.peerBind", refusals, 1 + ClusterKeys.LANES_MAX),
                 reason -> tell(readiness, reason));
     }
 

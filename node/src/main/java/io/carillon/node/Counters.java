@@ -155,7 +155,7 @@ final class Counters {
                 new MeterTable<>("loop", () -> loopsByName)
                         .withSeconds(
                                 "loop.longest.task.seconds",
-                                "Longest task of a shard loop or the cluster loop in the last one to two minutes",
+                                "Longest task of a shard loop or link thread in the last one to two minutes",
                                 Loop::longestTaskNanos),
                 new MeterTable<>("outcome", shards.queues::leftByLabel)
                         .with(

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The ways from this node to the others. What is kept arrives once and in order while both nodes
- * live; a node that starts anew gets none of it. On the cluster loop; no call blocks.
+ * live; a node that starts anew gets none of it. On its lane; no call blocks.
  */
 public interface Peers {
     NodeId self();
@@ -23,8 +23,8 @@ public interface Peers {
     void tellOnce(NodeId to, PeerMessage message);
 
     /**
-     * Asks a node. The answer comes on the cluster loop; it fails while the node is not reached,
-     * and after the time.
+     * Asks a node. The answer comes on its lane; it fails while the node is not reached, and after
+     * the time.
      */
     CompletableFuture<PeerMessage> ask(NodeId to, PeerMessage question, long timeoutMillis);
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader of each shard, as far as this node knows; perhaps late. A node is named only once it
- * said itself that it leads: it takes commands from then on. On the cluster loop.
+ * said itself that it leads: it takes commands from then on. On its lane.
  */
 public interface ShardLeaders {
     /** How many shards there are. */

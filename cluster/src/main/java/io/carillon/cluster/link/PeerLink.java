@@ -80,6 +80,22 @@ public final class PeerLink {
     }
 
     /**
+     * Offers a batch that was begun while the link {@link #hasRoom}. A reliable one is accepted
+     * even if other lanes have filled the link since.
+     */
+    public void offerBatch(Delivery delivery, byte kind, byte[] body) {
+        if (delivery == Delivery.KEPT) {
+            outbox.add(new ReliableMessage(kind, body));
+        } else {
+            offer(delivery, kind, body);
+        }
+    }
+
+    Outbox outbox() {
+        return outbox;
+    }
+
+    /**
      * True while so many kept messages wait for the peer that whoever makes them should pause.
      * Refusals come much later.
      */

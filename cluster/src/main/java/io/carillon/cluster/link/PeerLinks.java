@@ -23,17 +23,21 @@ import io.carillon.cluster.link.peer.PeerListener;
 import io.carillon.cluster.link.peer.RefusalLog;
 import io.carillon.loop.Loop;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's side of all links. A link to a peer is made by {@link #connect} and dials it until
@@ -42,7 +46,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>Any thread where not said otherwise.
  */
-public final class PeerLinks {
+public final class PeerLinks implements LinkTable {
     private static final int ACCEPTED_MAX = 1_024;
 
     /** More than the entrance lets have a connection at once: one that is closed is told later. */
@@ -62,6 +66,7 @@ public final class PeerLinks {
     /** In the order of coming, so that a simulated run repeats. On the loop. */
     private final Set<InboundConnection> accepted = new LinkedHashSet<>();
 
+    private final List<LaneWatch> watches = new CopyOnWriteArrayList<>();
     private boolean closed;
 
     /**
@@ -119,9 +124,35 @@ public final class PeerLinks {
         if (peer.equals(context.self().node())) {
             throw new IllegalArgumentException("node " + peer + " does not connect to itself");
         }
-        Link link = links.computeIfAbsent(peer, each -> newLink(each, address));
+        Link link = links.computeIfAbsent(peer, each -> newLink(each, address, null));
         context.post(() -> link.sender().dialAt(address));
         return link.face();
+    }
+
+    /**
+     * Creates a link that queues reliable messages, and dials only from {@link #dialNow} on.
+     *
+     * @param sibling another lane's link to that peer, whose limits this one shares
+     */
+    public PeerLink open(NodeId peer, InetSocketAddress address, @Nullable PeerLink sibling) {
+        return links.computeIfAbsent(peer, each -> newLink(each, address, sibling)).face();
+    }
+
+    /** Dials without backoff, unless the link is up or being dialed. */
+    public void dialNow(NodeId peer, InetSocketAddress address) {
+        Link link = links.get(peer);
+        if (link != null) {
+            context.post(() -> link.sender().dialNow(address));
+        }
+    }
+
+    public Loop loop() {
+        return context.loop();
+    }
+
+    @Override
+    public Set<NodeId> peers() {
+        return new TreeSet<>(links.keySet());
     }
 
     /**
@@ -152,11 +183,13 @@ public final class PeerLinks {
     }
 
     /** The link to a peer that this node connects to. */
+    @Override
     public Optional<PeerLink> link(NodeId peer) {
         return Optional.ofNullable(links.get(peer)).map(Link::face);
     }
 
     /** Flushes all links. */
+    @Override
     public void flush() {
         for (Link each : links.values()) {
             each.face().flush();
@@ -193,10 +226,19 @@ public final class PeerLinks {
         context.pulseNow().set(pulse);
     }
 
+    /** Sends no heartbeats while that loop hangs, so that the peers continue without this node. */
+    public void dependOn(Loop lane) {
+        watches.add(new LaneWatch(lane, context.settings().silentBeatsMax() / 2));
+    }
+
+    private Collection<Link> beating() {
+        return watches.stream().anyMatch(LaneWatch::isHung) ? List.of() : links.values();
+    }
+
     /** Sends a heartbeat to all peers that are up, besides the usual ones. On the loop. */
     public void beatNow() {
         context.loop().assertInside();
-        for (Link each : links.values()) {
+        for (Link each : beating()) {
             each.sender().say();
         }
     }
@@ -240,10 +282,10 @@ public final class PeerLinks {
         return accepted.stream().filter(InboundConnection::isStranger).count();
     }
 
-    private Link newLink(NodeId peer, InetSocketAddress address) {
+    private Link newLink(NodeId peer, InetSocketAddress address, @Nullable PeerLink sibling) {
         LinkSettings settings = context.settings();
         LinkCounters counted = countersOf(peer);
-        Outbox outbox = new Outbox(settings);
+        Outbox outbox = new Outbox(settings, sibling == null ? null : sibling.outbox());
         Calls calls = new Calls(peer, context.loop(), settings.callsMax(), counted);
         Sender sender =
                 new Sender(peer, address, context, receivers::known, outbox, calls, counted);
@@ -262,7 +304,8 @@ public final class PeerLinks {
         }
         context.refusals().beat();
         receivers.beat();
-        for (Link each : links.values()) {
+        watches.forEach(LaneWatch::beat);
+        for (Link each : beating()) {
             each.sender().beat();
         }
         for (InboundConnection each : List.copyOf(accepted)) {

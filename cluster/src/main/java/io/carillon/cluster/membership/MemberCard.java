@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param settings what it has of those that all should share, by key; empty if it does not tell
  * @param featureLevel the highest that its release supports
  * @param adoptsShards true if it started empty and without a configured number of shards
+ * @param lanes its data lanes; 0 if its cluster loop carries all traffic
  */
 public record MemberCard(
         NodeId node,
@@ -31,7 +32,10 @@ public record MemberCard(
         boolean zoneDetected,
         Map<String, String> settings,
         int featureLevel,
-        boolean adoptsShards) {
+        boolean adoptsShards,
+        int lanes) {
+
+    private static final String LANES = "carillon.lanes";
     private static final String FEATURE_LEVEL = "carillon.featureLevel";
     private static final String NODE = "carillon.node";
     private static final String DISK = "carillon.disk";
@@ -75,7 +79,8 @@ public record MemberCard(
                 false,
                 settings,
                 featureLevel,
-                false);
+                false,
+                0);
     }
 
     /** Of a node that tells no settings. */
@@ -106,6 +111,7 @@ public record MemberCard(
         attributes.put(SIZE, Integer.toString(size));
         attributes.put(zoneDetected ? DETECTED_ZONE : ZONE, zone);
         attributes.put(FEATURE_LEVEL, Integer.toString(featureLevel));
+        attributes.put(LANES, Integer.toString(lanes));
         settings.forEach((key, value) -> attributes.put(SETTING + key, value));
         return attributes;
     }
@@ -130,7 +136,8 @@ public record MemberCard(
                 attributes.containsKey(DETECTED_ZONE),
                 settings(attributes),
                 Integer.parseInt(attributes.getOrDefault(FEATURE_LEVEL, "1")),
-                attributes.containsKey(ADOPTS_SHARDS));
+                attributes.containsKey(ADOPTS_SHARDS),
+                Math.max(0, Integer.parseInt(attributes.getOrDefault(LANES, "0"))));
     }
 
     private static Map<String, String> settings(Map<String, String> attributes) {

@@ -322,7 +322,8 @@ public final class Members {
                                 card.peer(),
                                 card.zone(),
                                 clock.instant(),
-                                card.featureLevel());
+                                card.featureLevel(),
+                                card.lanes());
                 come.add(known);
             }
             all.add(known);

@@ -13,6 +13,7 @@ import java.time.Instant;
  * @param zone what may fail together with it; empty if nothing is known
  * @param since when this node saw it come, by its own clock
  * @param featureLevel the highest that its release supports
+ * @param lanes its data lanes
  */
 public record Peer(
         NodeId node,
@@ -20,7 +21,8 @@ public record Peer(
         HostPort address,
         String zone,
         Instant since,
-        int featureLevel) {
+        int featureLevel,
+        int lanes) {
 
     /** Its voice in elections. */
     public Voter voter() {

@@ -1,24 +1,21 @@
 package io.carillon.cluster.messaging;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.link.inbound.PeerHandler;
-import io.carillon.cluster.link.peer.PeerListener;
 import io.carillon.cluster.replication.raft.group.LeaderListener;
 import io.carillon.cluster.replication.raft.group.RaftTransport;
 
 /** Stands in for a {@code ClusterCore} towards the log and the links, which are made before it. */
 public final class LateBindings {
-    private final PeerSender sender;
-    private final PeerMessageDispatcher dispatcher = new PeerMessageDispatcher();
+    private final Lanes lanes;
     private final ReplicaEvents replicas = new ReplicaEvents();
 
-    public LateBindings(NodeId self) {
-        this.sender = new PeerSender(self);
+    public LateBindings(NodeId self, int dataLanes) {
+        this.lanes = new Lanes(self, dataLanes);
     }
 
     /** For the log: sends nothing before the core is there. */
     public RaftTransport transport() {
-        return sender;
+        return lanes;
     }
 
     /** For the log. */
@@ -26,22 +23,17 @@ public final class LateBindings {
         return replicas;
     }
 
-    /** For the links: holds back what comes before the core takes it. */
-    public PeerHandler handler() {
-        return dispatcher;
+    public Lanes lanes() {
+        return lanes;
     }
 
-    /** For the links, likewise. */
-    public PeerListener listener() {
-        return dispatcher;
-    }
-
+    /** The cluster loop's, like the dispatcher. */
     public PeerSender sender() {
-        return sender;
+        return lanes.control().sender();
     }
 
     public PeerMessageDispatcher dispatcher() {
-        return dispatcher;
+        return lanes.control().dispatcher();
     }
 
     public ReplicaEvents replicas() {

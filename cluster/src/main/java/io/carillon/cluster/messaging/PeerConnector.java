@@ -25,37 +25,32 @@ public final class PeerConnector implements MembersListener {
     private static final long REPROBE_MILLIS_MAX = 1_600;
 
     private final Loop loop;
+    private final Lanes lanes;
     private final PeerLinks links;
     private final HostResolver lookup;
-    private final Consumer<NodeId> met;
+
     private final Map<NodeId, Search> searches = new HashMap<>();
 
     /** Of one stay of a node as a member. */
     private static final class Search {
         private final Peer peer;
         private boolean toldUnknown;
-        private boolean met;
 
         Search(Peer peer) {
             this.peer = peer;
         }
     }
 
-    /**
-     * Links to nobody.
-     *
-     * @param met told of a node to which there is a link from now on
-     */
-    public PeerConnector(Loop loop, PeerLinks links, HostResolver lookup, Consumer<NodeId> met) {
+    public PeerConnector(Loop loop, Lanes lanes, HostResolver lookup) {
         this.loop = loop;
-        this.links = links;
+        this.lanes = lanes;
+        this.links = lanes.control().links();
         this.lookup = lookup;
-        this.met = met;
     }
 
     @Override
     public void joined(Peer peer) {
-        links.admitted(peer.node(), peer.incarnation().disk());
+        lanes.admitted(peer);
         Search search = new Search(peer);
         searches.put(peer.node(), search);
         look(search);
@@ -64,7 +59,7 @@ public final class PeerConnector implements MembersListener {
     @Override
     public void left(Peer peer) {
         searches.remove(peer.node());
-        links.disconnect(peer.node());
+        lanes.disconnect(peer.node());
     }
 
     private void look(Search search) {
@@ -84,11 +79,7 @@ public final class PeerConnector implements MembersListener {
         }
         Peer peer = search.peer;
         if (!found.isUnresolved()) {
-            links.connect(peer.node(), found);
-            if (!search.met) {
-                search.met = true;
-                met.accept(peer.node());
-            }
+            lanes.connect(peer, found);
         } else if (!search.toldUnknown) {
             search.toldUnknown = true;
             LOG.warn(

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings what comes over the links to the part that it is for. Until it is opened it holds all
- * back, in its order: the links bound how much that can be. On the cluster loop.
+ * back, in its order: the links bound how much that can be. On the loop of its lane.
  */
 public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");

@@ -1,31 +1,27 @@
 package io.carillon.cluster.messaging;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.ShardId;
 import io.carillon.cluster.interest.PeerStreams;
+import io.carillon.cluster.link.LinkTable;
 import io.carillon.cluster.link.PeerLink;
-import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.message.Delivery;
-import io.carillon.cluster.replication.raft.group.RaftTransport;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
-import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Sends typed messages and requests over the links. On the cluster loop. */
-public final class PeerSender implements PeerStreams, RaftTransport {
-    private static final int LOG_HEADER_BYTES = Short.BYTES + Long.BYTES;
+/** Sends typed messages and requests over the links. On the loop of its lane. */
+public final class PeerSender implements PeerStreams {
 
     private final NodeId self;
     private Consumer<NodeId> closeBatch = _ -> {};
     private Runnable closeBatches = () -> {};
 
     /** Set once, before anything is sent: the links need to be told who takes what comes. */
-    private volatile @Nullable PeerLinks links;
+    private volatile @Nullable LinkTable links;
 
     private @Nullable Loop loop;
     private Predicate<NodeId> leaving = _ -> false;
@@ -35,8 +31,8 @@ public final class PeerSender implements PeerStreams, RaftTransport {
         this.self = self;
     }
 
-    public void attachLinks(PeerLinks opened, Loop clusterLoop) {
-        loop = clusterLoop;
+    void attachLinks(LinkTable opened, Loop laneLoop) {
+        loop = laneLoop;
         links = opened;
     }
 
@@ -56,7 +52,7 @@ public final class PeerSender implements PeerStreams, RaftTransport {
     }
 
     /** Who has left and may not know it. */
-    public void leaving(Predicate<NodeId> are) {
+    void leaving(Predicate<NodeId> are) {
         leaving = are;
     }
 
@@ -71,7 +67,7 @@ public final class PeerSender implements PeerStreams, RaftTransport {
         return ask(to, kind, request, timeoutMillis);
     }
 
-    /** Asks a node; the answer comes on the cluster loop. */
+    /** Asks a node; the answer comes on the loop of the link. */
     @AnyThread
     public CompletableFuture<byte[]> ask(
             NodeId to, byte kind, byte[] question, long timeoutMillis) {
@@ -94,8 +90,8 @@ public final class PeerSender implements PeerStreams, RaftTransport {
 
     /** The other nodes that are there. */
     public Set<NodeId> others() {
-        PeerLinks opened = links;
-        return opened == null ? Set.of() : opened.stats().keySet();
+        LinkTable opened = links;
+        return opened == null ? Set.of() : opened.peers();
     }
 
     public boolean offer(NodeId to, Delivery delivery, byte kind, byte[] body) {
@@ -109,33 +105,15 @@ public final class PeerSender implements PeerStreams, RaftTransport {
         return taken;
     }
 
-    /** {@inheritDoc} On the loops of the shards. */
-    @Override
-    @AnyThread
-    public void send(NodeId to, ShardId shard, long generation, byte[] frame) {
-        PeerLink link = link(to);
-        if (link != null) {
-            byte[] body =
-                    ByteBuffer.allocate(LOG_HEADER_BYTES + frame.length)
-                            .putShort((short) shard.number())
-                            .putLong(generation)
-                            .put(frame)
-                            .array();
-            link.offer(Delivery.URGENT, PeerMessageType.LOG, body);
-        }
-    }
-
-    @Override
-    @AnyThread
-    public void flush() {
-        PeerLinks opened = links;
+    private void flush() {
+        LinkTable opened = links;
         if (opened != null) {
             opened.flush();
         }
     }
 
     public @Nullable PeerLink link(NodeId node) {
-        PeerLinks opened = links;
+        LinkTable opened = links;
         return opened == null ? null : opened.link(node).orElse(null);
     }
 

@@ -34,8 +34,8 @@ class PeerConnectorTest {
     private final ManualClock clock = new ManualClock(1_000);
     private final ManualLoop loop = new ManualLoop("link", clock);
     private final List<InetSocketAddress> dialled = new ArrayList<>();
-    private final List<NodeId> met = new ArrayList<>();
-    private final PeerConnector reach = new PeerConnector(loop, links(), this::lookUp, met::add);
+    private final Lanes lanes = lanes();
+    private final PeerConnector reach = new PeerConnector(loop, lanes, this::lookUp);
     private InetSocketAddress known = InetSocketAddress.createUnresolved("n2.example", 1);
     private int asked;
     private boolean exited;
@@ -62,7 +62,7 @@ class PeerConnectorTest {
         known = address(2);
         pass(PeerConnector.LOOKUP_MILLIS);
         assertEquals(address(2), dialled.getFirst());
-        assertEquals(List.of(PEER.node()), met);
+        assertGreetedOnce();
     }
 
     @Test
@@ -73,7 +73,7 @@ class PeerConnectorTest {
         known = address(3);
         pass(PeerConnector.LOOKUP_MILLIS);
         assertEquals(address(3), dialled.getLast());
-        assertEquals(List.of(PEER.node()), met);
+        assertGreetedOnce();
     }
 
     @Test
@@ -106,6 +106,17 @@ class PeerConnectorTest {
     }
 
     /** Nobody answers them. */
+    private void assertGreetedOnce() {
+        assertEquals(
+                LinkSettings.MESSAGE_OVERHEAD_BYTES, lanes.stats().get(PEER.node()).keptBytes());
+    }
+
+    private Lanes lanes() {
+        Lanes lanes = new Lanes(new NodeId("n1"), 0);
+        lanes.attach(List.of(links()));
+        return lanes;
+    }
+
     private PeerLinks links() {
         PeerConnection.Dialer dialer =
                 new PeerConnection.Dialer() {
@@ -180,6 +191,7 @@ class PeerConnectorTest {
                 new HostPort("n2.example", 1),
                 "",
                 Instant.EPOCH,
-                1);
+                1,
+                0);
     }
 }

@@ -43,7 +43,8 @@ class DepartedNodesTest {
                 new HostPort("n1.example.org", 7701),
                 "",
                 Instant.EPOCH,
-                1);
+                1,
+                0);
     }
 
     private boolean isThere(Peer peer) {

@@ -67,6 +67,15 @@ public final class ClusterKeys {
                     "3",
                     "Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none");
 
+    public static final int LANES_MAX = 16;
+
+    public static final Key<Integer> LANES =
+            KEYS.optional(
+                    "cluster.lanes",
+                    Types.integer(0, LANES_MAX),
+                    "4",
+                    "Threads for replication and forwarding, each with its own connection to every node. Default: half the CPU cores, or 0 below four cores, where one thread also carries the data");
+
     public static final Key<List<String>> FOUNDERS =
             KEYS.optional(
                     "cluster.founders",

@@ -18,18 +18,19 @@ import io.carillon.cluster.scaling.OperatorRequests;
 import io.carillon.cluster.scaling.Scaling;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
+import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.Loop;
 import io.carillon.metadata.Capability;
 import io.carillon.node.cluster.leaders.Leaderships;
 import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.node.cluster.messaging.AdminProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.PeerClocks;
 import io.carillon.node.cluster.messaging.RetainedProtocol;
 import io.carillon.node.cluster.messaging.TicketProtocol;
 import io.carillon.node.cluster.messaging.TrafficSender;
 import io.carillon.node.cluster.messaging.VacancyProtocol;
 import io.carillon.peers.publish.DeduplicatingLoop;
-import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RemoteRetained;
 import io.carillon.peers.retained.VacancyPromises;
@@ -76,7 +77,8 @@ public final class ClusterCore {
     private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final Leaderships leaderships;
     private final OtherNodes admin;
-    private final TrafficSender peers;
+    private final PeerClocks clocks;
+    private final List<TrafficSender> senders;
     private final ClusterMetrics figures;
 
     /** By shard, the task of the latest reattach round. */
@@ -121,8 +123,11 @@ public final class ClusterCore {
         this.figures = new ClusterMetrics(host);
         this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.sender());
         this.admin = new AdminProtocol(ends.sender(), ends.dispatcher(), this::counted);
-        this.peers = new TrafficSender(ends.sender());
-        ends.sender().attachLinks(host.links(), loop);
+        this.clocks = new PeerClocks(ends.sender());
+        this.senders =
+                ends.lanes().all().stream()
+                        .map(lane -> new TrafficSender(lane.sender(), clocks))
+                        .toList();
         ends.replicas().tell(loop, leaderships.announcer());
     }
 
@@ -143,7 +148,7 @@ public final class ClusterCore {
                 new RemoteRetained(
                         loop,
                         all,
-                        peers,
+                        senders.getFirst(),
                         leaderships.leaderTable(),
                         shard -> traffic().dispatcher().isShardUnavailable(shard));
         VacancyPromises promises = new VacancyPromises(loop, host.monotonicMillis(), all);
@@ -169,14 +174,14 @@ public final class ClusterCore {
      * @param publisher the router; asked for later
      * @param eventLoops the first delivery loops of the trie
      */
-    public PublishDispatcher serve(
+    public ShardDelivery serve(
             Shards all, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher) {
         loop.assertInside();
         traffic =
                 Traffic.of(
                         settings,
                         host,
-                        peers,
+                        senders,
                         deliveryLoops,
                         routes,
                         leaderships.leaderTable(),
@@ -191,7 +196,7 @@ public final class ClusterCore {
 
     /** Times deliveries across nodes. */
     void timeDeliveries(Ticker ticker, BooleanSupplier enabled) {
-        peers.clocks().start(loop, ends.dispatcher(), ticker, enabled);
+        clocks.start(loop, ends.dispatcher(), ticker, enabled);
     }
 
     /** Any thread. */
@@ -251,7 +256,7 @@ public final class ClusterCore {
                 met.members().size(),
                 present,
                 stopping,
-                host.links().failures(),
+                ends.lanes().failures(),
                 leaders().shards(),
                 leaders().all());
     }
@@ -404,7 +409,7 @@ public final class ClusterCore {
         ClusterProtocols met = protocols;
         Set<NodeId> asked = new HashSet<>(ends.sender().others());
         if (met == null) {
-            traffic().sessions().awaitReattach(shard, asked, _ -> false, then);
+            traffic().control().sessions().awaitReattach(shard, asked, _ -> false, then);
             return;
         }
         asked.addAll(met.departed());
@@ -419,6 +424,7 @@ public final class ClusterCore {
                 };
         reattaching.put(shard, then);
         traffic()
+                .control()
                 .sessions()
                 .awaitReattach(
                         shard, asked, met::isFenced, () -> met.outlastAllBut(asked, askNewcomers));

@@ -7,6 +7,7 @@ import io.carillon.cluster.interest.InterestStats;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.messaging.Lanes;
 import io.carillon.cluster.messaging.ReplicaEvents;
 import io.carillon.cluster.ownership.Ownership;
 import io.carillon.cluster.protocol.HealthProtocol;
@@ -20,7 +21,7 @@ import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.peers.publish.LaneDelivery;
 import io.carillon.timing.Durations;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,10 @@ public final class ClusterMetrics {
             new LinkStats(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new Durations());
 
     private final PeerLinks links;
+    private final Lanes lanes;
     private final RaftLog<?> log;
     private final ReplicaEvents replicas;
-    private volatile @Nullable PublishDispatcher dispatcher;
+    private volatile @Nullable LaneDelivery dispatcher;
     private volatile @Nullable Members members;
     private volatile @Nullable RouteProtocol routes;
     private volatile @Nullable ReadinessMonitor monitor;
@@ -51,11 +53,12 @@ public final class ClusterMetrics {
 
     ClusterMetrics(CoreHost host) {
         this.links = host.links();
+        this.lanes = host.ends().lanes();
         this.log = host.log();
         this.replicas = host.ends().replicas();
     }
 
-    void serve(PublishDispatcher ways) {
+    void serve(LaneDelivery ways) {
         dispatcher = ways;
     }
 
@@ -87,11 +90,9 @@ public final class ClusterMetrics {
                 .read(Metric.FILLS, log::fills)
                 .read(Metric.FILL_BYTES, log::fillBytes)
                 .read(Metric.DIVERGED, log::diverged)
-                .read(
-                        Metric.FORWARD_UNANSWERED_BYTES,
-                        ofDispatch(PublishDispatcher::unansweredBytes))
-                .read(Metric.FORWARD_RESENT, ofDispatch(PublishDispatcher::sentAgain))
-                .read(Metric.DROPPED_NO_LEADER, ofDispatch(PublishDispatcher::dropped))
+                .read(Metric.FORWARD_UNANSWERED_BYTES, ofDispatch(LaneDelivery::unansweredBytes))
+                .read(Metric.FORWARD_RESENT, ofDispatch(LaneDelivery::sentAgain))
+                .read(Metric.DROPPED_NO_LEADER, ofDispatch(LaneDelivery::dropped))
                 .read(Metric.ROUTES_HERE, ofRoutes(InterestStats::announcedStrings))
                 .read(Metric.ROUTES_ELSEWHERE, ofRoutes(InterestStats::knownStrings))
                 .read(Metric.ROUTES_BYTES, ofRoutes(InterestStats::tableBytes))
@@ -263,7 +264,7 @@ public final class ClusterMetrics {
             }
             rows.remove(joined.self().name());
         }
-        links.stats().forEach((peer, stats) -> rows.put(peer.name(), stats));
+        lanes.stats().forEach((peer, stats) -> rows.put(peer.name(), stats));
         return rows;
     }
 
@@ -288,7 +289,7 @@ public final class ClusterMetrics {
         return () -> of(members, number);
     }
 
-    private LongSupplier ofDispatch(ToLongFunction<PublishDispatcher> number) {
+    private LongSupplier ofDispatch(ToLongFunction<LaneDelivery> number) {
         return () -> of(dispatcher, number);
     }
 

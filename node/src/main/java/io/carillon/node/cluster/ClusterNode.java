@@ -7,6 +7,7 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.interest.SharedPages;
+import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.grpc.LinkException;
 import io.carillon.cluster.link.grpc.LinkTls;
 import io.carillon.cluster.membership.ClusterTime;
@@ -155,7 +156,7 @@ public final class ClusterNode implements Deployment {
         refuseBackup(config, store, volume);
         NodeId self = new NodeId(config.get(NodeKeys.NAME));
         RandomGenerator random = environment.random(); // a disk's number is drawn by it
-        LateBindings ends = new LateBindings(self);
+        LateBindings ends = new LateBindings(self, ClusterSetup.lanes(config, environment.cores()));
         RaftLog<ShardRecord> log =
                 environment
                         .cluster()
@@ -178,6 +179,7 @@ public final class ClusterNode implements Deployment {
                                     setup.identity(),
                                     setup.links(),
                                     ends);
+            ends.lanes().attach(links.lanes());
             ClusterCore core =
                     new ClusterCore(
                             setup.core(),
@@ -186,7 +188,7 @@ public final class ClusterNode implements Deployment {
                                     links.loop(),
                                     environment.wallClock(),
                                     environment::monotonicMillis,
-                                    links.links(),
+                                    links.lanes().getFirst(),
                                     log,
                                     ends,
                                     metadata),
@@ -263,7 +265,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public List<Loop> loops() {
-        return List.of(links.loop());
+        return links.lanes().stream().map(PeerLinks::loop).toList();
     }
 
     @Override
@@ -385,7 +387,7 @@ public final class ClusterNode implements Deployment {
                 setup.core().placement().voter(),
                 log);
         CompletableFuture<Void> finalized = features.reached(Capability.LINKED_MEMBERSHIP);
-        MemberSettings settings = setup.member(links.port(), isBlank());
+        MemberSettings settings = setup.member(links.port(), isBlank(), links.lanes().size() - 1);
         Membership joining;
         try {
             joining =

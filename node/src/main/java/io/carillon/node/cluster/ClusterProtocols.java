@@ -10,7 +10,6 @@ import io.carillon.cluster.interest.InterestSettings;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.lease.StoredLeaseTerm;
-import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.MembersListener;
 import io.carillon.cluster.messaging.PeerConnector;
@@ -130,13 +129,13 @@ final class ClusterProtocols {
                         host,
                         members(),
                         routing,
-                        traffic.sessions()::doubt);
+                        traffic::doubt);
         leasing.lease()
                 .inherit(
                         StoredLeaseTerm.replace(
                                 host.store(), ClusterCore.SPACE, loop, terms.millis()));
         others = new OtherMembers(members(), parts.starts());
-        connector = new PeerConnector(loop, host.links(), services.lookup(), this::greet);
+        connector = new PeerConnector(loop, host.ends().lanes(), services.lookup());
         departed =
                 new DepartedNodes(
                         this::gone,
@@ -232,16 +231,12 @@ final class ClusterProtocols {
         leaderships.announcer().start();
     }
 
-    private void greet(NodeId node) {
-        sender.offer(node, Delivery.KEPT, PeerMessageType.MET, new byte[0]);
-    }
-
     private void followMembers() {
         members()
                 .keepWhile(
                         peer -> leasing.lease().countsOn(peer.node(), peer.incarnation()),
                         others::isLeaving);
-        sender.leaving(node -> departed.open().contains(node));
+
         dispatcher.members(others::isThere);
         dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
         dispatcher.on(
@@ -256,18 +251,18 @@ final class ClusterProtocols {
     private ReadinessMonitor gateByLease() {
         Lease lease = leasing.lease();
         parts.publishGate().setLease(lease);
-        traffic.deliveryGate().setLease(lease);
+        traffic.lanes().forEach(each -> each.gate().setLease(lease));
         return new ReadinessMonitor(
                 loop,
                 services,
                 leaderships.leaderTable(),
                 parts.routes(),
-                traffic.serving(),
+                traffic,
                 lease,
                 host.metadata()::isReady,
                 () -> {
                     missed.resumed(); // first, so that a replaced connection receives nothing
-                    traffic.deliveryGate().open();
+                    traffic.control().gate().open();
                 },
                 parts.publishGate()::look,
                 settings.minorityGraceMillis(),
@@ -282,7 +277,11 @@ final class ClusterProtocols {
     void start(Consumer<String> onExpelled) {
         DiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
         ConsumerLagProtocol.start(loop, sender, dispatcher, traffic.shards().consumerLag());
-        StreamProtocol.start(host, leaderships.leaderTable(), traffic.shards());
+        StreamProtocol.start(
+                host.ends().lanes(),
+                traffic.lanes().stream().map(TrafficLane::leaders).toList(),
+                traffic.shards());
+        traffic.open(parts.starts());
         dispatcher.open();
         MembersListener end =
                 new MembersListener() {
@@ -313,7 +312,7 @@ final class ClusterProtocols {
                                 new Epoch(host.clock().millis(), 1),
                                 sender,
                                 services.pages(),
-                                traffic.dispatcher().retainedInFlight(),
+                                traffic.retainedInFlight(),
                                 InterestSettings.of(bootstrapRecord.secret()),
                                 leasing.lease());
         routing.begin(interest);
@@ -326,7 +325,7 @@ final class ClusterProtocols {
                         others,
                         scaling::fit,
                         health,
-                        traffic.sessions()::allShardsServe,
+                        traffic::allShardsServe,
                         traffic.shards()::sessionsPerShard,
                         load::loads,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
@@ -413,6 +412,6 @@ final class ClusterProtocols {
 
     /** See {@link ClusterCore#leave}. */
     CompletableFuture<Void> leave() {
-        return leasing.leave();
+        return traffic.flush().thenComposeAsync(_ -> leasing.leave(), traffic.control()::run);
     }
 }

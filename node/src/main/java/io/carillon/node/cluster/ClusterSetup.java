@@ -52,6 +52,16 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     private static final long CONGESTED_BYTES = 8L << 20;
     private static final long WAITING_BYTES_MAX = 64L << 20;
 
+    /** On fewer cores, more threads would only make batches smaller. */
+    private static final int LANE_CORES_MIN = 4;
+
+    /** The number of data lanes. */
+    static int lanes(CarillonConfig config, int cores) {
+        int automatic = cores < LANE_CORES_MIN ? 0 : Math.min(cores / 2, ClusterKeys.LANES_MAX);
+        return Math.min(
+                config.find(ClusterKeys.LANES).orElse(automatic), config.get(ClusterKeys.SHARDS));
+    }
+
     NodeId self() {
         return new NodeId(config.get(NodeKeys.NAME));
     }
@@ -101,7 +111,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
      *
      * @param peerPort at which its links listen, now that they do
      */
-    MemberSettings member(int peerPort, boolean isBlank) {
+    MemberSettings member(int peerPort, boolean isBlank, int lanes) {
         BindAddress peer =
                 config.addresses()
                         .peerPublicAddress()
@@ -118,7 +128,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                         !zone().isEmpty() && !config.isGiven(ClusterKeys.ZONE),
                         config.clusterWide(),
                         FeatureLevel.LATEST,
-                        isBlank && !config.isGiven(ClusterKeys.SHARDS));
+                        isBlank && !config.isGiven(ClusterKeys.SHARDS),
+                        lanes);
         return new MemberSettings(
                 config.get(ClusterKeys.NAME),
                 card,

@@ -5,40 +5,35 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
-import io.carillon.cluster.protocol.BrokenLinks;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.loop.Loop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerCodec;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.UnreadableMessage;
-import io.carillon.peers.publish.PeerPublishReceiver;
-import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.retained.RetainedAnswers;
-import io.carillon.peers.session.ClusterSessions;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads what other nodes' shards, publishers and connections send, and gives it to the part that it
- * is for. On the cluster loop.
+ * is for. A request is handled on the lane where it arrives, and a response on the lane of its
+ * request. These differ only between nodes with different numbers of lanes.
  */
 record PeerTrafficHandler(
-        RaftLog<?> log,
-        PublishDispatcher dispatcher,
-        PeerPublishReceiver receiver,
-        ClusterSessions sessions,
-        RetainedAnswers retained) {
+        RaftLog<?> log, TrafficLane here, List<TrafficLane> lanes, RetainedAnswers retained) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
-    void register(Loop loop, PeerMessageDispatcher peerMessageDispatcher) {
+    void register() {
+        here.sessions().loopBackThrough(message -> session(here.lane().sender().self(), message));
+        PeerMessageDispatcher peerMessageDispatcher = here.lane().dispatcher();
         peerMessageDispatcher.on(PeerMessageType.LOG, this::frame);
-        BrokenLinks.watch(loop, peerMessageDispatcher, log::unreachable);
-        log.keepAliveFrom(loop);
+
         peerMessageDispatcher.onMember(PeerMessageType.TRAFFIC, this::traffic);
         peerMessageDispatcher.onQuestion(PeerMessageType.QUESTION, (_, asked) -> question(asked));
         peerMessageDispatcher.onTooLarge(
@@ -57,17 +52,66 @@ record PeerTrafficHandler(
     private void traffic(NodeId from, ByteBuffer body) {
         try {
             switch (PeerCodec.decode(PeerMessageDispatcher.copy(body))) {
-                case PeerMessage.Publishing publishing -> receiver.received(from, publishing);
-                case PeerMessage.Publishings(var all) -> receiver.received(from, all);
-                case PeerMessage.Stored stored -> dispatcher.received(stored);
-                case PeerMessage.AllStored stored -> dispatcher.received(stored);
-                case SessionMessage session -> sessions.received(from, session);
+                case PeerMessage.Publishing publishing ->
+                        here.receiver().received(from, publishing);
+                case PeerMessage.Publishings(var all) -> here.receiver().received(from, all);
+                case PeerMessage.Stored stored -> stored(stored);
+                case PeerMessage.AllStored stored -> allStored(stored);
+                case SessionMessage session -> session(from, session);
                 case PeerMessage.AskRetained _, PeerMessage.RetainedRows _ ->
                         LOG.warn("node {} sent a request as a one-way message", from);
             }
         } catch (UnreadableMessage e) {
             LOG.error("dropped a message from node {}: {}", from, e.getMessage());
         }
+    }
+
+    private void stored(PeerMessage.Stored stored) {
+        TrafficLane owner = ofNumber(stored.receipt());
+        owner.run(() -> owner.dispatcher().received(stored));
+    }
+
+    private void allStored(PeerMessage.AllStored stored) {
+        if (isForThisLane(stored)) {
+            here.dispatcher().received(stored);
+            return;
+        }
+        stored.receipts().stream()
+                .collect(Collectors.groupingBy(number -> LaneId.ofNumber(number, lanes.size())))
+                .forEach(
+                        (index, receipts) -> {
+                            TrafficLane owner = lanes.get(index);
+                            owner.run(
+                                    () ->
+                                            owner.dispatcher()
+                                                    .received(new PeerMessage.AllStored(receipts)));
+                        });
+    }
+
+    private boolean isForThisLane(PeerMessage.AllStored stored) {
+        for (long number : stored.receipts()) {
+            if (LaneId.ofNumber(number, lanes.size()) != here.lane().index()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void session(NodeId from, SessionMessage message) {
+        TrafficLane owner =
+                switch (message) {
+                    case SessionMessage.ToLeader _, SessionMessage.AuditRequest _ -> here;
+                    case SessionMessage.ReattachCall call ->
+                            lanes.get(LaneId.ofShard(call.shard(), lanes.size()));
+                    case SessionMessage.ToConnection response -> ofNumber(response.connection());
+                    case SessionMessage.AllAnnounced response -> ofNumber(response.call());
+                    case SessionMessage.AuditDone response -> ofNumber(response.call());
+                };
+        owner.run(() -> owner.sessions().received(from, message));
+    }
+
+    private TrafficLane ofNumber(long number) {
+        return lanes.get(LaneId.ofNumber(number, lanes.size()));
     }
 
     /** A publication that a node can't take is refused: its publisher would wait for good. */
@@ -80,8 +124,7 @@ record PeerTrafficHandler(
                                 "node "
                                         + to
                                         + " cannot receive it; compare mqtt.maxPacketSize on all nodes");
-                dispatcher.received(
-                        new PeerMessage.Stored(publishing.receipt(), refused, List.of(), true));
+                stored(new PeerMessage.Stored(publishing.receipt(), refused, List.of(), true));
             }
         } catch (UnreadableMessage e) {
             LOG.error("dropped a message for node {}: {}", to, e.getMessage());

@@ -38,7 +38,7 @@ final class ReadinessMonitor {
     private final Members members;
     private final LeaderTable leaders;
     private final Routes routes;
-    private final ServingGate serving;
+    private final Traffic traffic;
     private final Lease lease;
     private final BooleanSupplier metadataReady;
     private final Runnable resumed;
@@ -84,7 +84,7 @@ final class ReadinessMonitor {
             ClusterServices services,
             LeaderTable leaders,
             Routes routes,
-            ServingGate serving,
+            Traffic traffic,
             Lease lease,
             BooleanSupplier metadataReady,
             Runnable resumed,
@@ -95,7 +95,7 @@ final class ReadinessMonitor {
         this.members = services.members();
         this.leaders = leaders;
         this.routes = routes;
-        this.serving = serving;
+        this.traffic = traffic;
         this.lease = lease;
         this.metadataReady = metadataReady;
         this.resumed = resumed;
@@ -147,13 +147,13 @@ final class ReadinessMonitor {
             return;
         }
         loop.schedule(LOOK_MILLIS, this::look);
-        serving.pauses().tick();
+        traffic.serving().pauses().tick();
         boolean majority = members.hasMajority();
         String drained = isDrained() ? DRAINED : null;
         boolean turnsAway = !majority || isDrained() && ++drainedLooks > delayedLooks;
         String obstacle =
                 majority ? drained : "no quorum: this node cannot reach a majority of the cluster";
-        settled = serving.isSettled();
+        settled = traffic.pollAudit();
         // Held publications must not miss a stream that was created while this node was cut off.
         boolean knowsStreams = !joined.isDone() || metadataReady.getAsBoolean();
         if (settled
@@ -165,14 +165,14 @@ final class ReadinessMonitor {
         }
         if (lease.isHeld()) {
             held.run();
-            serving.ageLeaderlessShards(LOOK_MILLIS, lease.longestTermMillis() * 3 / 2);
+            traffic.leaseHeld(LOOK_MILLIS, lease.longestTermMillis() * 3 / 2);
         }
         String missing = missing(obstacle);
         letsIn = !turnsAway && lease.isHeld() && (letsIn || missing == null);
         graceMillis =
                 letsIn ? 2 * lease.longestTermMillis() : Math.max(0, graceMillis - LOOK_MILLIS);
         boolean brief = graceMillis > 0 && !turnsAway && lease.countsOnMajority();
-        serving.obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
+        traffic.serving().obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
         if (!Objects.equals(missing, waitsFor)) {
             waitsFor = missing;
             readiness.accept(missing);

@@ -2,9 +2,11 @@ package io.carillon.node.cluster;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.peers.LaneId;
+import io.carillon.peers.publish.LaneDelivery;
 import io.carillon.peers.session.ClusterSessions;
 import io.carillon.session.SessionCommand;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
@@ -21,8 +23,13 @@ final class ServingGate implements SessionOwner {
     /** Further connections are rejected instead of waiting. */
     private static final int WAITING_MAX = 1_000;
 
+    private final List<ClusterSessions> lanes;
+
+    /** For what is the same on all lanes. */
     private final ClusterSessions sessions;
-    private final PublishDispatcher dispatcher;
+
+    private final LaneDelivery dispatcher;
+    private final Shards shards;
     private final PauseDetector pauses;
     private volatile @Nullable Obstacle obstacle =
             new Obstacle(
@@ -40,8 +47,14 @@ final class ServingGate implements SessionOwner {
      */
     record Obstacle(ReasonCode reason, String cause, boolean brief) {}
 
-    ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher, PauseDetector pauses) {
-        this.sessions = sessions;
+    ServingGate(
+            List<ClusterSessions> lanes,
+            LaneDelivery dispatcher,
+            Shards shards,
+            PauseDetector pauses) {
+        this.lanes = lanes;
+        this.sessions = lanes.getFirst();
+        this.shards = shards;
         this.dispatcher = dispatcher;
         this.pauses = pauses;
     }
@@ -62,16 +75,10 @@ final class ServingGate implements SessionOwner {
         obstacle = found;
     }
 
-    /** True if it is known which clients were let in elsewhere; to be called now and then. */
-    boolean isSettled() {
-        return sessions.isSettled();
-    }
-
-    /**
-     * Counts time in which shards could have elected leaders; see {@link PublishDispatcher#age}.
-     */
-    void ageLeaderlessShards(long millis, long failoverMillisMax) {
-        dispatcher.age(millis, failoverMillisMax);
+    private ClusterSessions laneOf(String clientId) {
+        return lanes.size() == 1
+                ? sessions
+                : lanes.get(LaneId.ofShard(shards.number(clientId), lanes.size()));
     }
 
     @Override
@@ -96,24 +103,24 @@ final class ServingGate implements SessionOwner {
         if (found != null) {
             request.channel().refused(found.reason(), found.cause());
 
-        } else if (dispatcher.isShardUnavailable(request.clientId())) {
+        } else if (dispatcher.isShardUnavailable(shards.number(request.clientId()))) {
             request.channel()
                     .refused(
                             ReasonCode.SERVER_UNAVAILABLE,
                             "the shard of the client ID has no quorum; try again later");
         } else {
-            sessions.attach(request);
+            laneOf(request.clientId()).attach(request);
         }
     }
 
     @Override
     public void execute(String clientId, long attachment, SessionCommand command) {
-        sessions.execute(clientId, attachment, command);
+        laneOf(clientId).execute(clientId, attachment, command);
     }
 
     @Override
     public void leaderChangeSeen(String clientId, long attachment) {
-        sessions.leaderChangeSeen(clientId, attachment);
+        laneOf(clientId).leaderChangeSeen(clientId, attachment);
     }
 
     @Override
@@ -128,7 +135,12 @@ final class ServingGate implements SessionOwner {
 
     @Override
     public boolean congested() {
-        return sessions.congested();
+        for (ClusterSessions lane : lanes) {
+            if (lane.isBehind()) {
+                return true;
+            }
+        }
+        return shards.congested();
     }
 
     @Override
@@ -163,6 +175,6 @@ final class ServingGate implements SessionOwner {
 
     @Override
     public boolean connectsBacklogged() {
-        return sessions.connectsBacklogged();
+        return ClusterSessions.connectsBacklogged(lanes);
     }
 }

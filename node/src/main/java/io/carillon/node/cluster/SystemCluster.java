@@ -35,6 +35,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -82,8 +83,7 @@ public record SystemCluster(Path dataDir) implements ClusterEnvironment {
             LateBindings ends)
             throws LinkException {
         return new GrpcNetwork(
-                GrpcLinks.start(
-                        bind, tls, entrance, identity, settings, ends.handler(), ends.listener()));
+                GrpcLinks.start(bind, tls, entrance, identity, settings, ends.lanes().ends()));
     }
 
     private record GrpcNetwork(GrpcLinks grpc) implements PeerNetwork {
@@ -93,8 +93,8 @@ public record SystemCluster(Path dataDir) implements ClusterEnvironment {
         }
 
         @Override
-        public PeerLinks links() {
-            return grpc.links();
+        public List<PeerLinks> lanes() {
+            return grpc.lanes();
         }
 
         @Override

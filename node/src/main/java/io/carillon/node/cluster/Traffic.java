@@ -1,18 +1,28 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.interest.InFlightWork;
+import io.carillon.cluster.messaging.Lane;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.protocol.BrokenLinks;
 import io.carillon.cluster.protocol.LiveIncarnations;
 import io.carillon.cluster.protocol.Starts;
 import io.carillon.loop.Loop;
+import io.carillon.node.cluster.leaders.LaneLeaders;
 import io.carillon.node.cluster.leaders.LeaderTable;
 import io.carillon.node.cluster.lease.DeliveryGate;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.LocateProtocol;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.Peers;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.peers.publish.LaneDelivery;
 import io.carillon.peers.publish.LocalSharedMembers;
 import io.carillon.peers.publish.PeerPublishReceiver;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
+import io.carillon.peers.publish.TransientOrder;
 import io.carillon.peers.retained.RetainedAnswers;
 import io.carillon.peers.route.Routes;
 import io.carillon.peers.session.ClusterSessions;
@@ -20,21 +30,26 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.topic.DeliveryLoops;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** The parts that carry clients' messages and sessions between nodes. */
+/**
+ * The parts that carry clients' messages and sessions between nodes, on all lanes, as the cluster
+ * loop controls them.
+ */
 record Traffic(
-        Shards shards,
-        PublishDispatcher dispatcher,
-        ClusterSessions sessions,
-        ServingGate serving,
-        DeliveryGate deliveryGate) {
-    /** On the cluster loop. */
+        Shards shards, List<TrafficLane> lanes, LaneDelivery dispatcher, ServingGate serving) {
+
+    /**
+     * @param senders by lane
+     */
     static Traffic of(
             CoreSettings settings,
             CoreHost host,
-            Peers sender,
+            List<? extends Peers> senders,
             DeliveryLoops deliveryLoops,
             Routes routes,
             LeaderTable leaders,
@@ -43,7 +58,6 @@ record Traffic(
             Supplier<ShardRouter> publisher,
             Starts starts,
             SharedDeduplication sharedDeduplication) {
-        Loop loop = host.loop();
 
         LocalSharedMembers members =
                 new LocalSharedMembers(
@@ -52,65 +66,158 @@ record Traffic(
                         publisher,
                         sharedDeduplication,
                         settings.source());
-        PublishDispatcher dispatcher =
-                new PublishDispatcher(
-                        loop,
-                        deliveryLoops,
-                        shards,
-                        sender,
-                        leaders,
-                        publisher,
-                        starts,
-                        members,
-                        new LocateProtocol(host, leaders, shards, routes.trie(), deliveryLoops),
+        PublishDispatcher.Shared shared =
+                new PublishDispatcher.Shared(
                         new PublishDispatcher.Settings(
                                 settings.congestedBytes(),
                                 settings.waitingBytesMax(),
                                 settings.source()));
-        DeliveryGate deliveryGate = new DeliveryGate(loop, settings.waitingBytesMax());
-        PeerPublishReceiver receiver =
-                new PeerPublishReceiver(
-                        loop,
-                        deliveryLoops,
-                        routes.trie(),
-                        eventLoops,
-                        shards,
-                        sender,
-                        members,
-                        routes::retainedBy,
-                        deliveryGate);
-        ClusterSessions sessions =
-                new ClusterSessions(
-                        sender,
-                        leaders,
-                        shards,
-                        loop,
-                        settings.connectMillis(),
-                        LiveIncarnations.firstConnection(settings.source()));
-        RetainedAnswers retained = new RetainedAnswers(loop, shards, sender, leaders);
-        new PeerTrafficHandler(host.log(), dispatcher, receiver, sessions, retained)
-                .register(host.loop(), host.ends().dispatcher());
+        TransientOrder order = new TransientOrder(senders.size(), shards.count());
+        AtomicLong gatedBytes = new AtomicLong();
+        List<TrafficLane> lanes = new ArrayList<>();
+        for (Lane lane : host.ends().lanes().all()) {
+            Loop loop = lane.loop();
+            LaneId id = new LaneId(lane.index(), senders.size());
+            Peers sender = senders.get(lane.index());
+            ShardLeaders known = new LaneLeaders(leaders, lane);
+            PublishDispatcher dispatcher =
+                    new PublishDispatcher(
+                            loop,
+                            deliveryLoops,
+                            shards,
+                            sender,
+                            known,
+                            publisher,
+                            starts,
+                            members,
+                            new LocateProtocol(lane, known, shards, routes.trie(), deliveryLoops),
+                            shared,
+                            id);
+            DeliveryGate gate = new DeliveryGate(loop, settings.waitingBytesMax(), gatedBytes);
+            PeerPublishReceiver receiver =
+                    new PeerPublishReceiver(
+                            loop,
+                            deliveryLoops,
+                            routes.trie(),
+                            eventLoops,
+                            shards,
+                            sender,
+                            members,
+                            routes::retainedBy,
+                            gate,
+                            order);
+            ClusterSessions sessions =
+                    new ClusterSessions(
+                            sender,
+                            known,
+                            shards,
+                            loop,
+                            settings.connectMillis(),
+                            LiveIncarnations.firstConnection(settings.source()),
+                            id);
+            lanes.add(new TrafficLane(lane, known, dispatcher, receiver, gate, sessions));
+            new PeerTrafficHandler(
+                            host.log(),
+                            lanes.getLast(),
+                            lanes,
+                            new RetainedAnswers(loop, shards, sender, known))
+                    .register();
+        }
+        BrokenLinks.watch(host.loop(), host.ends().dispatcher(), host.log()::unreachable);
+        host.log().keepAliveFrom(host.loop());
+        LaneDelivery delivery =
+                new LaneDelivery(
+                        lanes.stream().map(TrafficLane::dispatcher).toList(), shared, shards);
         return new Traffic(
                 shards,
-                dispatcher,
-                sessions,
-                new ServingGate(sessions, dispatcher, new PauseDetector(host.monotonicMillis())),
-                deliveryGate);
+                lanes,
+                delivery,
+                new ServingGate(
+                        lanes.stream().map(TrafficLane::sessions).toList(),
+                        delivery,
+                        shards,
+                        new PauseDetector(host.monotonicMillis())));
+    }
+
+    /** The lane of the cluster loop. */
+    TrafficLane control() {
+        return lanes.getFirst();
+    }
+
+    private List<TrafficLane> dataLanes() {
+        return lanes.subList(1, lanes.size());
+    }
+
+    /** Lets the data lanes handle the messages of members. */
+    void open(Starts starts) {
+        for (TrafficLane each : dataLanes()) {
+            PeerMessageDispatcher messages = each.lane().dispatcher();
+            messages.members((node, start) -> starts.of(node) == LiveIncarnations.source(start));
+            messages.on(PeerMessageType.MET, (from, _) -> each.gate().forget(from));
+            each.lane().update(messages::open);
+        }
+    }
+
+    /**
+     * The retained messages of all lanes that are not stored yet. Waiters continue on the cluster
+     * loop.
+     */
+    InFlightWork retainedInFlight() {
+        return task ->
+                control().dispatcher().retainedInFlight().whenDone(() -> control().run(task));
+    }
+
+    /** See {@link ClusterSessions#doubt}. */
+    void doubt() {
+        lanes.forEach(each -> each.lane().update(each.sessions()::doubt));
+    }
+
+    /** Repeats overdue audit requests, and returns {@link #allShardsServe}. */
+    boolean pollAudit() {
+        lanes.forEach(each -> each.run(each.sessions()::isSettled));
+        return allShardsServe();
+    }
+
+    /**
+     * Whether all leaders have confirmed this node's connections. A queued update may undo that.
+     */
+    boolean allShardsServe() {
+        return lanes.stream()
+                .allMatch(each -> each.lane().isUpToDate() && each.sessions().allShardsServe());
+    }
+
+    /**
+     * The lease is held, so waiting deliveries go on, and shards could have elected leaders in that
+     * time; see {@link PublishDispatcher#age}.
+     */
+    void leaseHeld(long millis, long failoverMillisMax) {
+        dispatcher.tick();
+        for (TrafficLane each : lanes) {
+            each.run(
+                    () -> {
+                        each.gate().openIfHeld();
+                        each.dispatcher().age(millis, failoverMillisMax);
+                    });
+        }
+    }
+
+    /** Completes once the peers have what the data lanes were given so far. */
+    CompletableFuture<Void> flush() {
+        return CompletableFuture.allOf(
+                dataLanes().stream().map(TrafficLane::flush).toArray(CompletableFuture<?>[]::new));
     }
 
     /** The node is not there any more; the result is for when it acts on nothing of before. */
     Runnable gone(NodeId node) {
-        dispatcher.gone(node);
-        deliveryGate.forget(node);
-        return sessions.lost(node);
+        List<Runnable> ends = lanes.stream().map(each -> each.gone(node)).toList();
+        return () -> ends.forEach(Runnable::run);
     }
 
     /**
      * The node had taken this one for gone: what it was told before, it does not answer any more.
      */
     void forgottenBy(NodeId node) {
-        dispatcher.gone(node);
-        deliveryGate.forget(node);
-        sessions.forgottenBy(node);
+        control().gate().forget(node); // the other gates follow the order of their own links
+        lanes.forEach(each -> each.forgottenBy(node));
     }
 }

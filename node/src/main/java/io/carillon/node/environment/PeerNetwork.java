@@ -9,6 +9,7 @@ import io.carillon.cluster.messaging.HostResolver;
 import io.carillon.loop.Loop;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -17,7 +18,8 @@ public interface PeerNetwork extends AutoCloseable {
     /** The cluster loop. */
     Loop loop();
 
-    PeerLinks links();
+    /** The links of each lane, the cluster loop's first. */
+    List<PeerLinks> lanes();
 
     int port();
 

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Answers the publications of other nodes: nearly always that all of them are stored, so that is
- * one message for all of a turn. On the cluster loop.
+ * one message for all of a turn. On its lane.
  */
 final class Answers {
     private final Loop loop;

@@ -3,11 +3,11 @@ package io.carillon.peers.publish;
 import io.carillon.peers.publish.DeliveryStream.State;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The bytes that a node's delivery streams hold, by the state of their receivers. Streams without a
- * leader have a reserve, a quarter of the limit, that causes no backpressure. Written on the
- * cluster loop, read on any thread.
+ * leader have a reserve, a quarter of the limit, that causes no backpressure. Shared by all lanes.
  */
 final class DeliveryBudget {
     /** A backlog that is always allowed, so that throughput can grow from zero. */
@@ -20,7 +20,7 @@ final class DeliveryBudget {
     /** Deliveries to receivers that are not unavailable. */
     private final AtomicLong backlog = new AtomicLong();
 
-    private long completed;
+    private final LongAdder completed = new LongAdder();
     private volatile long completedPerTick;
 
     DeliveryBudget(long congestedBytes, long bytesMax) {
@@ -37,13 +37,12 @@ final class DeliveryBudget {
     }
 
     void completed() {
-        completed++;
+        completed.increment();
     }
 
-    /** Updates the moving average of the throughput. */
+    /** Updates the moving average of the throughput. On the cluster loop. */
     void tick() {
-        completedPerTick = (3 * completedPerTick + completed) / 4;
-        completed = 0;
+        completedPerTick = (3 * completedPerTick + completed.sumThenReset()) / 4;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends deliveries to a local shard or another node. An awaited one is kept until acknowledged; if
  * it is refused or the leader changes, its stream is resent in order, and receivers drop duplicates
- * by number. On the cluster loop, except for the counter.
+ * by number. On its lane, except for the counter.
  */
 final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
@@ -47,7 +48,9 @@ final class DeliverySender {
     private final Peers peers;
     private final Supplier<ShardRouter> publisher;
 
-    /** This node's start ID. */
+    private final LaneId lane;
+
+    /** Identifies this lane of this incarnation: receivers deduplicate by source. */
     private final long source;
 
     private final DeliveryStreams streams;
@@ -67,14 +70,16 @@ final class DeliverySender {
             ShardLeaders leaders,
             Supplier<ShardRouter> publisher,
             long source,
+            LaneId lane,
             DeliveryBudget budget) {
         this.streams = new DeliveryStreams(budget);
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
         this.publisher = publisher;
-        this.source = source;
-        this.lastFrame = source >>> 2;
+        this.lane = lane;
+        this.source = source ^ lane.index();
+        this.lastFrame = lane.firstNumber(source >>> 2);
         for (int i = 0; i < leaders.count(); i++) {
             streams.addShard(leaders.leader(i));
         }
@@ -121,10 +126,12 @@ final class DeliverySender {
     void age(long millis, long failoverMillisMax) {
         for (DeliveryStream stream : streams.toShards()) {
             if (stream.age(millis, failoverMillisMax)) {
-                LOG.warn(
-                        "shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas",
-                        stream.shard(),
-                        failoverMillisMax);
+                if (lane.serves(stream.shard())) {
+                    LOG.warn(
+                            "shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas",
+                            stream.shard(),
+                            failoverMillisMax);
+                }
                 rejectBacklog(stream);
             }
         }
@@ -183,7 +190,8 @@ final class DeliverySender {
             peers.tellOnce(outgoing.target(), outgoing.message(NO_RESPONSE, source));
             return;
         }
-        long number = ++lastFrame;
+        lastFrame += lane.count();
+        long number = lastFrame;
         outgoing.pending().forEach(each -> each.sentIn(number));
         if (peers.tell(outgoing.target(), outgoing.message(number, source))) {
             inFlight.put(number, outgoing);
@@ -244,7 +252,7 @@ final class DeliverySender {
     private void leaderChanged(int shard, @Nullable NodeId leader) {
         DeliveryStream stream = streams.toShard(shard);
         boolean wasHere = peers.self().equals(stream.leader());
-        if (leader != null && stream.isUnavailable()) {
+        if (leader != null && stream.isUnavailable() && lane.serves(shard)) {
             LOG.info("shard {} is available again, led by {}", shard, leader);
         }
         stream.leader(leader);

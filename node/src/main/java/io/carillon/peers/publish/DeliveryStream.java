@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The unacknowledged deliveries to one shard, or to the transient subscribers of one node, numbered
- * without gaps. On the cluster loop.
+ * without gaps. On its lane.
  */
 final class DeliveryStream {
     /** The state of the receiver. */

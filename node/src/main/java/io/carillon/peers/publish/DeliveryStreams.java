@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All streams of a node: one to each shard, wherever that is led, and one to the transient
  * subscribers of each other node. A node's stream is kept when the node goes, for its numbers:
- * bounded by the names of nodes. On the cluster loop.
+ * bounded by the names of nodes. On its lane.
  */
 final class DeliveryStreams {
     private final List<DeliveryStream> toShards = new ArrayList<>();

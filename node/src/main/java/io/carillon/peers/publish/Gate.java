@@ -2,9 +2,7 @@ package io.carillon.peers.publish;
 
 import io.carillon.cluster.NodeId;
 
-/**
- * The gate between other nodes' publications and the connections of this one. On the cluster loop.
- */
+/** The gate between other nodes' publications and the connections of this one. On its lane. */
 public interface Gate {
     /**
      * Runs the first task now or later, in the order of the calls, or the second now.

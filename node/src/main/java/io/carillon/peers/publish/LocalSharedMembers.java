@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * The transient members of shared subscriptions at this node: one of them gets what is for them,
- * whoever brings it, or, if they have left, somebody elsewhere. On the cluster loop.
+ * whoever brings it, or, if they have left, somebody elsewhere. On its lane.
  */
 public final class LocalSharedMembers {
     private final TopicTrie trie;

@@ -63,9 +63,17 @@ final class LocatingQueue {
     private final Map<Object, ArrayDeque<Held>> byPublisher = new HashMap<>();
     private final IdentityHashMap<Message, CompletableFuture<Boolean>> storing =
             new IdentityHashMap<>();
-    private final AtomicLong bytes = new AtomicLong();
 
-    LocatingQueue(Loop loop, DeliveryLoops deliveryLoops, Locator locator, Sender sender) {
+    /** Of all lanes. */
+    private final AtomicLong bytes;
+
+    LocatingQueue(
+            Loop loop,
+            DeliveryLoops deliveryLoops,
+            Locator locator,
+            Sender sender,
+            AtomicLong bytes) {
+        this.bytes = bytes;
         this.loop = loop;
         this.deliveryLoops = deliveryLoops;
         this.locator = locator;

@@ -7,7 +7,7 @@ import io.carillon.shard.api.Publication;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A publication with all that one node is to do with it: it crosses once. On the cluster loop. */
+/** A publication with all that one node is to do with it: it crosses once. On its lane. */
 final class OutgoingPublish {
     private final NodeId to;
     private final Publication publication;

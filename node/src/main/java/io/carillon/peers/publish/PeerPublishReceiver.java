@@ -21,7 +21,6 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.queue.SequenceCheck;
-import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LiveMatch;
 import io.carillon.topic.LoopTargets;
@@ -35,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands out what other nodes send here, and answers once all of it is stored or handed over. The
- * trie is asked again: the sender knows that somebody here wants it, and not who. On the cluster
- * loop.
+ * trie is asked again: the sender knows that somebody here wants it, and not who. On its lane.
  */
 public final class PeerPublishReceiver {
     private final Loop loop;
@@ -49,10 +47,7 @@ public final class PeerPublishReceiver {
     private final Consumer<NodeId> retaining;
     private final Gate gate;
 
-    /** What transient subscribers here were given of each sender. */
-    private final SequenceCheck sequenceCheck = new SequenceCheck();
-
-    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+    private final TransientOrder transients;
 
     private @Nullable Topic lastTopic;
     private @Nullable LiveMatch lastMatch;
@@ -71,7 +66,9 @@ public final class PeerPublishReceiver {
             Peers peers,
             LocalSharedMembers members,
             Consumer<NodeId> retaining,
-            Gate gate) {
+            Gate gate,
+            TransientOrder transients) {
+        this.transients = transients;
         this.loop = loop;
         this.deliveryLoops = deliveryLoops;
         this.trie = trie;
@@ -138,7 +135,7 @@ public final class PeerPublishReceiver {
     /** What comes again they have already: they are gone if this node was started anew. */
     private void toTransients(Publication publication, Part part, long sender, Receipt share) {
         ShardMessage.Order order = part.order(sender);
-        switch (order == null ? SequenceCheck.Place.NEXT : sequenceCheck.take(order)) {
+        switch (order == null ? SequenceCheck.Place.NEXT : transients.place(order)) {
             case NEXT -> deliver(publication, part.purpose(), share);
             // A handover may have been declined the first time.
             case TAKEN -> {
@@ -154,16 +151,14 @@ public final class PeerPublishReceiver {
 
     private void deliver(Publication publication, Purpose purpose, Receipt share) {
         switch (purpose) {
-            case Purpose.Matching _ -> {
-                if (stalePublishFilter.isStale(publication)) {
-                    share.done(StalePublishFilter.SUPERSEDED);
-                } else {
+            case Purpose.Matching _ ->
                     share.done(
-                            deliver(publication) || trie.templates().isEmpty()
-                                    ? STORED
-                                    : NO_SUBSCRIBERS);
-                }
-            }
+                            transients.deliverUnlessStale(
+                                    publication,
+                                    () ->
+                                            deliver(publication) || trie.templates().isEmpty()
+                                                    ? STORED
+                                                    : NO_SUBSCRIBERS));
             case Purpose.Member member -> members.deliver(publication, member, share);
             case Purpose.Retaining _, Purpose.Delaying _, Purpose.Appending _ ->
                     throw new IllegalArgumentException("only shards store");

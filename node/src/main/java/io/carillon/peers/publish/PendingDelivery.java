@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a publication that one shard is to store, or one node to hand to its transient
- * subscribers. On the cluster loop.
+ * subscribers. On its lane.
  */
 final class PendingDelivery {
     private static final int OVERHEAD_BYTES = 128;

@@ -13,8 +13,7 @@ import java.util.List;
  * answered. Each was matched after it was counted here: so who waits for those of now may look up
  * what was published before this node knew of the subscription. QoS 0 is not waited for.
  *
- * <p>Calls come on any thread; what waits is run on the one that brings the last answer, which is
- * the cluster loop.
+ * <p>Calls come on any thread; what waits is run on the one that brings the last answer.
  */
 @AnyThread
 final class PendingRetained implements InFlightWork {
@@ -39,7 +38,7 @@ final class PendingRetained implements InFlightWork {
         return new Counted(open(), receipt);
     }
 
-    /** The receipt of a counted message. On the cluster loop. */
+    /** The receipt of a counted message. On its lane. */
     final class Counted implements Receipt {
         private final Span span;
         private final Receipt receipt;

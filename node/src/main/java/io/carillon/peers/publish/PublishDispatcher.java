@@ -13,6 +13,7 @@ import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
@@ -45,13 +46,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a publication into one delivery per shard and remote node, which {@link DeliverySender}
- * sends in order. On the cluster loop, except for {@link ShardDelivery} and the counters.
+ * sends in order. On its lane, except for {@link ShardDelivery} and the counters.
  */
 @AnyThread
 public final class PublishDispatcher implements ShardDelivery {
@@ -72,7 +74,7 @@ public final class PublishDispatcher implements ShardDelivery {
     private final DeliverySender sender;
     private final Locator locator;
     private final LocatingQueue locating;
-    private final PendingRetained retained = new PendingRetained();
+    private final PendingRetained retained;
     private final LongAdder dropped = new LongAdder();
 
     /** The latest drops, by shard. */
@@ -87,6 +89,19 @@ public final class PublishDispatcher implements ShardDelivery {
      */
     public record Settings(long congestedBytes, long bytesMax, long source) {}
 
+    /** The state that the dispatchers of all lanes share. */
+    public static final class Shared {
+        private final Settings settings;
+        final DeliveryBudget budget;
+        private final PendingRetained retained = new PendingRetained();
+        private final AtomicLong locatingBytes = new AtomicLong();
+
+        public Shared(Settings settings) {
+            this.settings = settings;
+            this.budget = new DeliveryBudget(settings.congestedBytes(), settings.bytesMax());
+        }
+    }
+
     /**
      * @param publisher the router, for a shared subscription's message that needs another member
      */
@@ -100,19 +115,23 @@ public final class PublishDispatcher implements ShardDelivery {
             Starts starts,
             LocalSharedMembers localMembers,
             Locator locator,
-            Settings settings) {
+            Shared shared,
+            LaneId lane) {
         this.loop = loop;
         this.deliveryLoops = deliveryLoops;
         this.shards = shards;
         this.starts = starts;
         this.localMembers = localMembers;
-        this.settings = settings;
+        this.settings = shared.settings;
+        this.budget = shared.budget;
+        this.retained = shared.retained;
         this.locator = locator;
-        this.locating = new LocatingQueue(loop, deliveryLoops, locator, this::sendLocated);
-        this.budget = new DeliveryBudget(settings.congestedBytes(), settings.bytesMax());
+        this.locating =
+                new LocatingQueue(
+                        loop, deliveryLoops, locator, this::sendLocated, shared.locatingBytes);
         this.sender =
                 new DeliverySender(
-                        loop, shards, peers, leaders, publisher, settings.source(), budget);
+                        loop, shards, peers, leaders, publisher, settings.source(), lane, budget);
     }
 
     /** Whether publishers need backpressure. Any thread. */
@@ -120,9 +139,8 @@ public final class PublishDispatcher implements ShardDelivery {
         return budget.congested() || locating.bytes() > settings.congestedBytes();
     }
 
-    /** Whether the backlog is large for the current throughput. Any thread. */
-    public boolean lagging() {
-        return budget.lagging(loop.pending());
+    int pendingTasks() {
+        return loop.pending();
     }
 
     /**
@@ -131,7 +149,7 @@ public final class PublishDispatcher implements ShardDelivery {
      */
     public void age(long millis, long failoverMillisMax) {
         loop.assertInside();
-        budget.tick();
+
         sender.age(millis, failoverMillisMax);
     }
 
@@ -139,11 +157,6 @@ public final class PublishDispatcher implements ShardDelivery {
     @Override
     public boolean isShardUnavailable(int shard) {
         return toShard(shard).isUnavailable();
-    }
-
-    /** The same for the shard of a client ID. */
-    public boolean isShardUnavailable(String clientId) {
-        return isShardUnavailable(shards.number(clientId));
     }
 
     /** Bytes of unacknowledged deliveries. Any thread. */

@@ -23,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -58,6 +60,9 @@ public final class Routes implements RouteAnnouncer {
 
     /** By shard that is still loading: barriers, which can begin only when it announces. */
     private final Map<Integer, List<Runnable>> earlyBarriers = new HashMap<>();
+
+    /** The nodes that have sent a retained message since the last barrier. */
+    private final Set<NodeId> retaining = ConcurrentHashMap.newKeySet();
 
     private @Nullable Interest interest;
     private volatile LongSupplier leaseTermMillis = FailureTimeout.DEFAULT::millis;
@@ -190,12 +195,10 @@ public final class Routes implements RouteAnnouncer {
 
     /**
      * The node has sent a retained message: who subscribes from now on may look it up once that
-     * node says that it is stored. On the cluster loop.
+     * node says that it is stored. Any thread.
      */
     public void retainedBy(NodeId node) {
-        if (interest != null) {
-            interest.doubt(node);
-        }
+        retaining.add(node);
     }
 
     /**
@@ -284,6 +287,11 @@ public final class Routes implements RouteAnnouncer {
 
     private void reached(PartyRoutes routes, Runnable task) {
         long barrier = trie.unconfirmed().beginBarrier();
+        // After it has begun: a lane notes the node before it marks the topic.
+        for (NodeId node : List.copyOf(retaining)) {
+            retaining.remove(node);
+            interest().doubt(node);
+        }
         interest()
                 .reachedPeers()
                 .thenRun(

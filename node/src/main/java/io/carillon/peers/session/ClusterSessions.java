@@ -3,6 +3,7 @@ package io.carillon.peers.session;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
@@ -12,6 +13,8 @@ import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The sessions of a cluster, as the connections of this node see them; and the shards of this node,
  * as the connections of the others do.
  *
- * <p>All is decided on the cluster loop. Calls of connections are posted there in their order.
+ * <p>Each lane has one, for the connections of its shards and for those that arrive on its links.
+ * Calls of connections are posted there in their order.
  */
 public final class ClusterSessions implements SessionOwner {
     /**
@@ -39,7 +43,7 @@ public final class ClusterSessions implements SessionOwner {
     /**
      * The sessions of a node.
      *
-     * @param loop the cluster loop
+     * @param loop the lane's
      * @param connectMillis how long a connection may wait to be let in while its shard has no
      *     leader
      * @param firstNumber from where on this start of the node numbers its connections: far from any
@@ -51,19 +55,20 @@ public final class ClusterSessions implements SessionOwner {
             Shards shards,
             Loop loop,
             long connectMillis,
-            long firstNumber) {
+            long firstNumber,
+            LaneId lane) {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
         this.priority = new FailoverPriority(loop, leaders.count(), this::serves);
         this.localClients =
                 new LocalClients(
-                        peers, leaders, shards, loop, priority, connectMillis, firstNumber);
+                        peers, leaders, shards, loop, priority, connectMillis, firstNumber, lane);
         this.remoteClients = new RemoteClients(peers, shards, loop, priority);
         this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
 
         leaders.listen((shard, _) -> localClients.leaderChanged(shard));
-        this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients);
+        this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients, lane);
         leaders.listen((shard, _) -> reattachRounds.answer(shard));
         leaders.listen((shard, _) -> audit.doubt(shard));
         localClients.onAnnounced(
@@ -71,6 +76,11 @@ public final class ClusterSessions implements SessionOwner {
                     reattachRounds.answer(shard);
                     audit.announced(shard);
                 });
+    }
+
+    /** Messages from this node to itself go to the router, since they may be for another lane. */
+    public void loopBackThrough(Consumer<SessionMessage> router) {
+        reattachRounds.loopBackThrough(router);
     }
 
     /** The connections of other nodes that this node keeps track of. */
@@ -83,11 +93,12 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     /** True if no shard lacks a leader or is still loading. */
+    @AnyThread
     public boolean allShardsServe() {
         return audit.isSettled();
     }
 
-    // The other nodes' side. On the cluster loop.
+    // The other nodes' side. On its lane.
 
     /** What another node says. */
     public void received(NodeId from, SessionMessage message) {
@@ -194,7 +205,12 @@ public final class ClusterSessions implements SessionOwner {
 
     @Override
     public boolean congested() {
-        return shards.congested() || loop.pending() > TASKS_MAX;
+        return shards.congested() || isBehind();
+    }
+
+    @AnyThread
+    public boolean isBehind() {
+        return loop.pending() > TASKS_MAX;
     }
 
     @Override
@@ -217,6 +233,13 @@ public final class ClusterSessions implements SessionOwner {
     @Override
     @AnyThread
     public boolean connectsBacklogged() {
-        return localClients.isBacklogged();
+        return connectsBacklogged(List.of(this));
+    }
+
+    /** A few shards without a leader must not hold up the clients of the others. */
+    @AnyThread
+    public static boolean connectsBacklogged(List<ClusterSessions> lanes) {
+        return 2 * lanes.stream().mapToLong(lane -> lane.localClients.backloggedShards()).sum()
+                > lanes.getFirst().shards.count();
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of this node that is a client's, or asks to be. It is known here as long as any
- * leader may have to hear of it. On the cluster loop.
+ * leader may have to hear of it. On its lane.
  */
 final class Connection {
     /** Without its will once the client is in: the shard has that. Read by any thread. */

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of this node, by all that they are asked for by. On the cluster loop. Bounded by
- * the connections that the listeners let in.
+ * The connections of this node, by all that they are asked for by. On its lane. Bounded by the
+ * connections that the listeners let in.
  */
 final class Connections {
     private final List<Set<Connection>> byShard = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Puts connected clients first after the loss of a node. In a shard that is loading, all but the
- * first few of that node's wills and reconnects wait until the shard serves. On the cluster loop.
+ * first few of that node's wills and reconnects wait until the shard serves. On its lane.
  */
 final class FailoverPriority {
     private static final long POLL_MILLIS = 50;

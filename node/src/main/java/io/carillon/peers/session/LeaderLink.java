@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way from a connection to the leader of its shard, and back, until one of them is replaced. On
- * the cluster loop. What is not taken is lost, and with it the link: another one is needed.
+ * its lane. What is not taken is lost, and with it the link: another one is needed.
  */
 sealed interface LeaderLink permits LocalLeaderLink, RemoteLeaderLink {
     NodeId leader();

@@ -2,6 +2,7 @@ package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
@@ -15,7 +16,7 @@ import java.util.function.IntConsumer;
 
 /**
  * The links of this node's connections: each has one to whoever leads its shard, or waits for a
- * leader; and when there is another one, it announces itself there. On the cluster loop.
+ * leader; and when there is another one, it announces itself there. On its lane.
  */
 final class LeaderLinks {
     private static final long RETRY_MILLIS = 200;
@@ -43,6 +44,8 @@ final class LeaderLinks {
     /** Begins elsewhere at each start: what comes late to an earlier one must not fit. */
     private long lastNumber;
 
+    private final LaneId lane;
+
     /**
      * @param listener told what shards of this node say
      * @param firstNumber from where on connections and links are numbered
@@ -54,14 +57,16 @@ final class LeaderLinks {
             Loop loop,
             LocalLeaderLink.Listener listener,
             Connections connections,
-            long firstNumber) {
+            long firstNumber,
+            LaneId lane) {
         this.peers = peers;
         this.leaders = leaders;
         this.shards = shards;
         this.loop = loop;
         this.listener = listener;
         this.connections = connections;
-        this.lastNumber = firstNumber;
+        this.lane = lane;
+        this.lastNumber = lane.firstNumber(firstNumber);
         for (int shard = 0; shard < leaders.count(); shard++) {
             waiting.add(new LinkedHashSet<>());
         }
@@ -82,7 +87,8 @@ final class LeaderLinks {
 
     /** A number that no other connection or link of any start of this node has. */
     long newNumber() {
-        return ++lastNumber;
+        lastNumber += lane.count();
+        return lastNumber;
     }
 
     /** Links a connection to the leader of its shard, if there is one. */

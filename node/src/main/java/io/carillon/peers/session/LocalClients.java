@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.SessionMessage.Close;
@@ -27,9 +28,7 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connections of this node: what they say, and what leaders say to them. On the cluster loop.
- */
+/** The connections of this node: what they say, and what leaders say to them. On its lane. */
 final class LocalClients implements LocalLeaderLink.Listener {
     /** Unanswered CONNECTs of this node, divided among the shards. */
     private static final int CONNECTS_IN_FLIGHT = 256;
@@ -53,13 +52,15 @@ final class LocalClients implements LocalLeaderLink.Listener {
             Loop loop,
             FailoverPriority priority,
             long connectMillis,
-            long firstNumber) {
+            long firstNumber,
+            LaneId lane) {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
         this.connectMillis = connectMillis;
         this.connections = new Connections(leaders.count());
-        this.links = new LeaderLinks(peers, leaders, shards, loop, this, connections, firstNumber);
+        this.links =
+                new LeaderLinks(peers, leaders, shards, loop, this, connections, firstNumber, lane);
         int window = Math.max(ConnectAdmission.WINDOW_MIN, CONNECTS_IN_FLIGHT / leaders.count());
         for (int shard = 0; shard < leaders.count(); shard++) {
             int number = shard;
@@ -81,11 +82,9 @@ final class LocalClients implements LocalLeaderLink.Listener {
         admissions.get(shard).offer(new Connection(request, links.newNumber(), shard));
     }
 
-    /** A few shards without a leader must not hold up the clients of the others. */
     @AnyThread
-    boolean isBacklogged() {
-        return 2 * admissions.stream().filter(ConnectAdmission::isBacklogged).count()
-                > admissions.size();
+    long backloggedShards() {
+        return admissions.stream().filter(ConnectAdmission::isBacklogged).count();
     }
 
     private void admit(Connection connection) {

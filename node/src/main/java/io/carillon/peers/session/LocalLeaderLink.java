@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A link to a shard that this node leads. What the shard sends goes straight to the connection, and
- * not by the cluster loop; so its end is a matter of two threads, and guarded by a lock that hardly
- * ever waits.
+ * not by its lane; so its end is a matter of two threads, and guarded by a lock that hardly ever
+ * waits.
  */
 final class LocalLeaderLink implements LeaderLink, ClientChannel {
 

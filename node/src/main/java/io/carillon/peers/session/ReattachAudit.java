@@ -1,7 +1,9 @@
 package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage.Audit;
 import io.carillon.peers.SessionMessage.AuditDone;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds out which connections are still attached after other nodes may have given this one up: it
  * announces them to the leader of each shard, and the leader answers behind its word to those whose
- * client id was taken over meanwhile. Both sides of it; on the cluster loop. Bounded by the shards.
+ * client id was taken over meanwhile. Both sides of it; on its lane. Bounded by the shards.
  */
 final class ReattachAudit {
     /** An answer may have been lost with a link. */
@@ -27,6 +29,8 @@ final class ReattachAudit {
     private final Shards shards;
     private final Loop loop;
     private final LocalClients localClients;
+    private final LaneId lane;
+    private volatile boolean settled = true;
 
     /** What is not known, by shard. */
     private final Map<Integer, Asked> open = new TreeMap<>();
@@ -41,7 +45,9 @@ final class ReattachAudit {
             ShardLeaders leaders,
             Shards shards,
             Loop loop,
-            LocalClients localClients) {
+            LocalClients localClients,
+            LaneId lane) {
+        this.lane = lane;
         this.peers = peers;
         this.leaders = leaders;
         this.shards = shards;
@@ -58,6 +64,10 @@ final class ReattachAudit {
 
     /** The shard has another leader, or is led anew. */
     void doubt(int shard) {
+        if (!lane.serves(shard)) {
+            return;
+        }
+        settled = false;
         open.put(shard, Asked.NOBODY);
         ask(shard);
     }
@@ -87,8 +97,9 @@ final class ReattachAudit {
     /**
      * True if every shard has a leader that has loaded it and confirmed this node's connections.
      */
+    @AnyThread
     boolean isSettled() {
-        return open.isEmpty();
+        return settled;
     }
 
     boolean isSettled(int shard) {
@@ -129,6 +140,7 @@ final class ReattachAudit {
                 Asked asked = open.get(shard);
                 if (asked != null && asked.call() == call) {
                     open.remove(shard);
+                    settled = open.isEmpty();
                 }
             }
         }

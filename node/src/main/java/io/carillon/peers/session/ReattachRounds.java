@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * Lets a new leader of a shard know that it has heard of all connections: it asks every node, and a
- * node answers behind the last of its own that it has announced. Both sides of it; on the cluster
- * loop. Bounded by the shards: of each the last call counts.
+ * node answers behind the last of its own that it has announced. It asks on the cluster loop,
+ * behind the announcement of its leadership, and the shard's lane answers. Bounded by the shards:
+ * of each the last call counts.
  */
 final class ReattachRounds {
     /** A request or response may be lost with a link, and wills wait for the response. */
@@ -29,6 +31,7 @@ final class ReattachRounds {
     private final Loop loop;
     private final ShardLeaders leaders;
     private final LocalClients localClients;
+    private Consumer<? super ReattachRound> toSelf;
 
     /** What shards of this node wait for. */
     private final Map<Integer, Asked> asked = new HashMap<>();
@@ -45,6 +48,11 @@ final class ReattachRounds {
         this.peers = peers;
         this.leaders = leaders;
         this.localClients = localClients;
+        this.toSelf = message -> received(peers.self(), message);
+    }
+
+    void loopBackThrough(Consumer<? super ReattachRound> router) {
+        toSelf = router;
     }
 
     /**
@@ -60,7 +68,7 @@ final class ReattachRounds {
         missing.add(peers.self());
         asked.put(shard, new Asked(call.call(), missing, fenced, then));
         others.forEach(each -> peers.tell(each, call));
-        received(peers.self(), call);
+        toSelf.accept(call);
         loop.schedule(REPEAT_MILLIS, () -> repeat(call));
     }
 
@@ -73,7 +81,7 @@ final class ReattachRounds {
         }
         for (NodeId node : List.copyOf(open.missing())) {
             if (node.equals(peers.self())) {
-                received(node, call);
+                toSelf.accept(call);
             } else if (open.fenced().test(node)) {
                 arrived(call.shard(), open, node);
             } else {
@@ -109,7 +117,7 @@ final class ReattachRounds {
         due.remove(shard);
         AllAnnounced answer = new AllAnnounced(open.call(), shard);
         if (open.leader().equals(peers.self())) {
-            received(peers.self(), answer);
+            toSelf.accept(answer);
         } else {
             peers.tell(open.leader(), answer);
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of another node, as a shard of this one sees it: what the shard says is carried to
- * the cluster loop, and from there to that node, in order.
+ * its lane, and from there to that node, in order.
  */
 final class RemoteClientChannel implements ClientChannel {
     private static final long BYTES_MAX = 1 << 20;
@@ -41,7 +41,7 @@ final class RemoteClientChannel implements ClientChannel {
     private volatile boolean congested;
     private volatile boolean broken;
 
-    // On the cluster loop.
+    // On its lane.
 
     /** 0 until it is known. */
     long attachment;
@@ -158,7 +158,7 @@ final class RemoteClientChannel implements ClientChannel {
         return congested || broken || underWay.get() > BYTES_MAX;
     }
 
-    /** The node of the connection says whether that takes more. On the cluster loop. */
+    /** The node of the connection says whether that takes more. On its lane. */
     void congested(boolean value) {
         congested = value;
         if (!value) {
@@ -170,7 +170,7 @@ final class RemoteClientChannel implements ClientChannel {
         return broken;
     }
 
-    /** The node did not take what it was told: nothing more goes there. On the cluster loop. */
+    /** The node did not take what it was told: nothing more goes there. On its lane. */
     void breakOff() {
         broken = true;
     }

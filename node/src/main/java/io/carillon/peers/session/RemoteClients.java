@@ -34,8 +34,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of other nodes to shards of this one. On the cluster loop. Bounded by the
- * connections of those nodes.
+ * The connections of other nodes to shards of this one. On its lane. Bounded by the connections of
+ * those nodes.
  */
 final class RemoteClients {
     private static final long RETRY_MILLIS = 200;

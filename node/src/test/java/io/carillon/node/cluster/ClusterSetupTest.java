@@ -43,7 +43,7 @@ final class ClusterSetupTest {
     void theCardHasThePortThatWasBound() throws Exception {
         MemberSettings member =
                 setup("cluster.peerBind=localhost:0", "cluster.zone=a", "cluster.size=5")
-                        .member(7_777, false);
+                        .member(7_777, false, 0);
         assertEquals(new HostPort("localhost", 7_777), member.card().peer());
         assertEquals(new NodeId("n1"), member.card().node());
         assertEquals(START, member.card().incarnation());
@@ -89,9 +89,9 @@ final class ClusterSetupTest {
         assertEquals(250, patient.links().beatMillis());
         assertEquals(44, patient.links().silentBeatsMax());
         assertEquals(20_000, patient.core().failureTimeout().millis());
-        assertEquals(20_000, patient.member(1, false).failureTimeout().millis());
+        assertEquals(20_000, patient.member(1, false, 0).failureTimeout().millis());
         assertEquals(
-                "20s", patient.member(1, false).card().settings().get("cluster.failureTimeout"));
+                "20s", patient.member(1, false, 0).card().settings().get("cluster.failureTimeout"));
     }
 
     @Test
@@ -102,7 +102,7 @@ final class ClusterSetupTest {
                                 "cluster.publicAddress=n1.example.org:15701",
                                 "cluster.peerBind=[::]:0",
                                 "cluster.peerPublicAddress=[2001:db8::1]:17701")
-                        .member(7_777, false);
+                        .member(7_777, false, 0);
         assertEquals(new HostPort("2001:db8::1", 17_701), member.card().peer());
         assertEquals(new HostPort("n1.example.org", 15_701), member.publicAddress());
         assertEquals(new HostPort("0.0.0.0", 5_701), member.bind());
@@ -112,11 +112,11 @@ final class ClusterSetupTest {
     void nodesAreFoundAsConfigured() throws Exception {
         assertEquals(
                 new Discovery.Seeds(List.of(new HostPort("::1", 1), new HostPort("b", 2))),
-                setup("cluster.seeds=[::1]:1,b:2").member(1, false).discovery());
+                setup("cluster.seeds=[::1]:1,b:2").member(1, false, 0).discovery());
         assertEquals(
                 new Discovery.Dns("nodes", 5_701),
                 setup("cluster.discovery=dns", "cluster.dns.name=nodes")
-                        .member(1, false)
+                        .member(1, false, 0)
                         .discovery());
         assertEquals(
                 new Discovery.Kubernetes("ns", "nodes", 9, Discovery.KubernetesApi.IN_POD),
@@ -125,7 +125,7 @@ final class ClusterSetupTest {
                                 "cluster.kubernetes.namespace=ns",
                                 "cluster.kubernetes.service=nodes",
                                 "cluster.kubernetes.port=9")
-                        .member(1, false)
+                        .member(1, false, 0)
                         .discovery());
     }
 
@@ -163,7 +163,7 @@ final class ClusterSetupTest {
                                 "cluster.size=1",
                                 "cluster.replicas=1",
                                 "cluster.bind=127.1.2.3:" + FreePorts.next())
-                        .member(7_777, false);
+                        .member(7_777, false, 0);
         ThreadLoop loop = ThreadLoop.start("cluster");
         ClusterMember member =
                 ClusterMember.start(

@@ -9,6 +9,7 @@ import io.carillon.loop.ManualLoop;
 import io.carillon.node.cluster.lease.DeliveryGate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class DeliveryGateTest {
 
     private final ManualClock clock = new ManualClock(1_000);
     private final ManualLoop loop = new ManualLoop("link", clock);
-    private final DeliveryGate deliveryGate = new DeliveryGate(loop, 64 << 20);
+    private final DeliveryGate deliveryGate = new DeliveryGate(loop, 64 << 20, new AtomicLong());
     private final List<Lease> leases = new ArrayList<>();
     private final List<String> seen = new ArrayList<>();
 

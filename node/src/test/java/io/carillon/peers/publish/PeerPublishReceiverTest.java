@@ -112,7 +112,8 @@ final class PeerPublishReceiverTest {
                 new LocalSharedMembers(
                         trie, List.of(), NoPublisher::new, new SharedDeduplication(), -7),
                 _ -> {},
-                (_, _, task, _) -> task.run());
+                (_, _, task, _) -> task.run(),
+                new TransientOrder(1, shards.count()));
     }
 
     /** Else its publisher would wait for good for an answer to the rest. */

@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
@@ -184,7 +185,9 @@ final class PublishDispatcherTest {
                                 new SharedDeduplication(),
                                 SENDER),
                         Locator.ANYWHERE,
-                        new PublishDispatcher.Settings(BYTES_MAX / 2, BYTES_MAX, SENDER));
+                        new PublishDispatcher.Shared(
+                                new PublishDispatcher.Settings(BYTES_MAX / 2, BYTES_MAX, SENDER)),
+                        LaneId.ONLY);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerCodec;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.Peers;
@@ -96,7 +97,13 @@ final class TestNode {
         shards.begin();
         this.sessions =
                 new ClusterSessions(
-                        new Ways(), leaders, shards, cluster, CONNECT_MILLIS, firstNumber);
+                        new Ways(),
+                        leaders,
+                        shards,
+                        cluster,
+                        CONNECT_MILLIS,
+                        firstNumber,
+                        LaneId.ONLY);
     }
 
     Replicas.Log log() {

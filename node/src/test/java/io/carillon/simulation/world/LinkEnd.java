@@ -17,6 +17,7 @@ final class LinkEnd implements PeerConnection {
     private static final int WINDOW_BYTES = 64 << 10;
 
     final LinkEnd other;
+    final int lane;
     private final World world;
     private final SimNetwork network;
     private final int local;
@@ -34,7 +35,8 @@ final class LinkEnd implements PeerConnection {
 
     private record InFlight(long arrivalMillis, byte[] bytes) {}
 
-    LinkEnd(World world, SimNetwork network, int local, int remote) {
+    LinkEnd(World world, SimNetwork network, int local, int remote, int lane) {
+        this.lane = lane;
         this.world = world;
         this.network = network;
         this.local = local;
@@ -48,6 +50,7 @@ final class LinkEnd implements PeerConnection {
         local = dialing.remote;
         remote = dialing.local;
         other = dialing;
+        lane = dialing.lane;
     }
 
     void open(SimPeer peer, PeerConnection.Listener user) {
@@ -57,11 +60,13 @@ final class LinkEnd implements PeerConnection {
 
     void accept(SimPeer peer) {
         owner = peer;
-        peer.loop()
+        peer.lanes()
+                .get(lane)
+                .loop()
                 .offer(
                         () -> {
                             if (!closed) {
-                                listener = peer.links().accept(this);
+                                listener = peer.lanes().get(lane).accept(this);
                                 receive();
                             }
                         });
@@ -160,6 +165,11 @@ final class LinkEnd implements PeerConnection {
         receive();
     }
 
+    /** Packet loss: nothing arrives on this connection for that time. */
+    void stall(long millis) {
+        retransmitMillis = Math.max(retransmitMillis, world.now() + millis);
+    }
+
     private void receive() {
         while (!waiting && !closed && listener != null && !network.isCut(remote, local)) {
             if (incoming.isEmpty() && finished) {
@@ -194,7 +204,9 @@ final class LinkEnd implements PeerConnection {
 
     private void tell(Consumer<PeerConnection.Listener> event) {
         if (listener != null) {
-            owner.loop()
+            owner.lanes()
+                    .get(lane)
+                    .loop()
                     .offer(
                             () -> {
                                 if (listener != null) {

@@ -30,6 +30,7 @@ final class SimLoop implements OwnedLoop {
     private boolean inside;
     private boolean closed;
     private int timers;
+    private long stalledUntil;
     private long failures;
 
     SimLoop(String name, SimEnvironment process, @Nullable SimDisk disk) {
@@ -37,6 +38,11 @@ final class SimLoop implements OwnedLoop {
         this.process = process;
         this.world = process.world;
         this.disk = disk;
+    }
+
+    /** Only this thread stands still. */
+    void stall(long millis) {
+        stalledUntil = world.now() + millis;
     }
 
     void afterEachTurn(Runnable hook) {
@@ -104,6 +110,7 @@ final class SimLoop implements OwnedLoop {
             return;
         }
         long blocked = Math.max(process.pausedMillis(), disk == null ? 0 : disk.hangingMillis());
+        blocked = Math.max(blocked, stalledUntil - world.now());
         if (blocked > 0) {
             world.in(blocked, resume);
             return;

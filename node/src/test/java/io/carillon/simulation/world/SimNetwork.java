@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The network between nodes, and its faults. */
 public final class SimNetwork {
@@ -80,6 +81,22 @@ public final class SimNetwork {
         breakConnections(from.number(), to.number());
     }
 
+    /** Resets one lane's connections between two nodes. */
+    public void breakLane(SimNode one, SimNode other, int lane) {
+        Stream.concat(endsOf(one, other, lane), endsOf(other, one, lane))
+                .forEach(end -> end.fail("connection reset"));
+    }
+
+    /** Holds back what one lane's current connections carry in one direction. */
+    public void stallLane(SimNode from, SimNode to, int lane, long millis) {
+        endsOf(to, from, lane).forEach(end -> end.stall(millis));
+    }
+
+    private Stream<LinkEnd> endsOf(SimNode here, SimNode there, int lane) {
+        return ends.stream()
+                .filter(end -> end.lane == lane && end.joins(here.number(), there.number()));
+    }
+
     /** While set, a fifth of all frames take up to 600 ms. */
     public void slow(boolean isSlow) {
         slow = isSlow;
@@ -123,14 +140,14 @@ public final class SimNetwork {
         ends.stream().filter(end -> end.belongsTo(peer)).forEach(end -> end.abort(world.upTo(20)));
     }
 
-    PeerConnection.Dialer dialer(SimPeer from) {
+    PeerConnection.Dialer dialer(SimPeer from, int lane) {
         int source = from.node.number();
         return new PeerConnection.Dialer() {
             @Override
             public PeerConnection dial(
                     InetSocketAddress address, PeerConnection.Listener listener) {
                 SimNode target = nodeAt(address);
-                LinkEnd end = new LinkEnd(world, SimNetwork.this, source, target.number());
+                LinkEnd end = new LinkEnd(world, SimNetwork.this, source, target.number(), lane);
                 end.open(from, listener);
                 ends.removeIf(LinkEnd::isClosed);
                 ends.add(end);
@@ -156,7 +173,10 @@ public final class SimNetwork {
 
     private void connect(LinkEnd end, int source, SimNode target, long deadline) {
         boolean reachable = connects(source, target.number());
-        if (end.isClosed() || (reachable ? !isListening(target) : world.now() > deadline)) {
+        if (end.isClosed()
+                || (reachable
+                        ? !isListening(target) || end.lane >= target.lanes()
+                        : world.now() > deadline)) {
             String reason = reachable ? "connection refused" : "connection timed out";
             end.fail(reason);
             end.other.fail(reason);

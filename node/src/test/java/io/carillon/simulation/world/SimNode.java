@@ -248,6 +248,16 @@ public final class SimNode {
         }
     }
 
+    /** The number of lanes, including the cluster loop; 0 while it is down. */
+    public int lanes() {
+        return isUp() ? peer().lanes().size() : 0;
+    }
+
+    /** Stops one lane's thread for that time. */
+    public void stallLane(int lane, long millis) {
+        peer().stall(lane, millis);
+    }
+
     /** Sets the time of day forward or back. */
     public void stepClock(long millis) {
         clock.step(millis);

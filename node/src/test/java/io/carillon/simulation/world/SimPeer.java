@@ -4,6 +4,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.link.LinkEnds;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
@@ -26,6 +27,7 @@ import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +49,8 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
     // Null on a standalone node.
     RaftLog<?> log;
     SimMember member;
-    private SimLoop loop;
-    private PeerLinks links;
+    private final List<SimLoop> loops = new ArrayList<>();
+    private final List<PeerLinks> lanes = new ArrayList<>();
 
     private boolean listening;
     private int port;
@@ -92,17 +94,20 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
             LinkSettings settings,
             LateBindings ends) {
         port = bind.getPort();
-        loop = process.startLoop("link-0");
-        loop.afterEachTurn(node::observeReadiness);
-        links =
-                new PeerLinks(
-                        loop,
-                        cluster.network().dialer(this),
-                        identity,
-                        settings,
-                        ends.handler(),
-                        ends.listener(),
-                        process.random());
+        for (LinkEnds lane : ends.lanes().ends()) {
+            int index = lanes.size();
+            loops.add(process.startLoop("link-" + index));
+            lanes.add(
+                    new PeerLinks(
+                            loops.get(index),
+                            cluster.network().dialer(this, index),
+                            identity,
+                            settings,
+                            lane.handler(),
+                            lane.listener(),
+                            process.random()));
+        }
+        loops.getFirst().afterEachTurn(node::observeReadiness);
         listening = true;
         return this;
     }
@@ -123,12 +128,16 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
 
     @Override
     public Loop loop() {
-        return loop;
+        return loops.getFirst();
     }
 
     @Override
-    public PeerLinks links() {
-        return links;
+    public List<PeerLinks> lanes() {
+        return lanes;
+    }
+
+    void stall(int lane, long millis) {
+        loops.get(lane).stall(millis);
     }
 
     @Override
@@ -167,7 +176,7 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
     @Override
     public void close() {
         process.runUntil(() -> false); // in production, closing the log has waited for the shards
-        loop.close();
+        loops.forEach(SimLoop::close);
         ended();
     }
 

@@ -3,7 +3,6 @@ package io.carillon.cluster.link.grpc;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.PeerConnection;
-import io.carillon.loop.Loop;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -30,13 +29,10 @@ final class AcceptedStream implements PeerConnection {
      * @param known told the address of the peer once it has shown who it is
      */
     static ServerCall.Listener<Frame> take(
-            ServerCall<Frame, Frame> call,
-            Loop loop,
-            PeerLinks links,
-            Consumer<SocketAddress> known) {
+            ServerCall<Frame, Frame> call, PeerLinks links, Consumer<SocketAddress> known) {
         call.sendHeaders(new Metadata());
         AcceptedStream connection = new AcceptedStream(call, known);
-        StreamEnd end = new StreamEnd(loop, links.accept(connection));
+        StreamEnd end = new StreamEnd(links.loop(), links.accept(connection));
         connection.end = end;
         return new ServerCall.Listener<Frame>() {
             @Override

@@ -15,6 +15,7 @@ import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -25,37 +26,32 @@ final class Channels {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link.grpc");
     private static final int PLAINTEXT_PEERS_MAX = 1_024;
 
-    private final IoLoop io;
+    private record Target(InetSocketAddress address, int lane) {}
+
+    private final List<IoLoop> lanes;
     private final Credentials credentials;
     private final LinkSettings settings;
     private final Set<Channel> sockets = ConcurrentHashMap.newKeySet();
 
     /** Peers that answered TLS with plaintext. Only the next attempt is made without TLS. */
-    private final Set<InetSocketAddress> plaintextPeers = ConcurrentHashMap.newKeySet();
+    private final Set<Target> plaintextPeers = ConcurrentHashMap.newKeySet();
 
-    Channels(IoLoop io, Credentials credentials, LinkSettings settings) {
-        this.io = io;
+    Channels(List<IoLoop> lanes, Credentials credentials, LinkSettings settings) {
+        this.lanes = lanes;
         this.credentials = credentials;
         this.settings = settings;
-        credentials
-                .peerTls()
-                .ifPresent(
-                        tls ->
-                                tls.onAuthorityRemoved(
-                                        () -> io.loop().execute(() -> closeUntrusted(tls))));
+        credentials.peerTls().ifPresent(tls -> tls.onAuthorityRemoved(() -> closeUntrusted(tls)));
     }
 
-    ManagedChannel open(InetSocketAddress address) {
+    ManagedChannel open(InetSocketAddress address, int lane) {
         return NettyChannelBuilder.forAddress(
                         address,
-                        plaintextPeers.remove(address)
+                        plaintextPeers.remove(new Target(address, lane))
                                 ? InsecureChannelCredentials.create()
                                 : credentials.channel())
                 .overrideAuthority(LinkMethod.SERVICE)
-                .eventLoopGroup(io.group())
-                .channelFactory(
-                        () -> track(new ReflectiveChannelFactory<>(io.channel()).newChannel()),
-                        InetSocketAddress.class)
+                .eventLoopGroup(lanes.get(lane).group())
+                .channelFactory(() -> newSocket(lane), InetSocketAddress.class)
                 .directExecutor()
                 .disableRetry()
                 .proxyDetector(_ -> null)
@@ -65,14 +61,22 @@ final class Channels {
                 .build();
     }
 
+    private Channel newSocket(int lane) {
+        Channel socket = new ReflectiveChannelFactory<>(lanes.get(lane).channel()).newChannel();
+        if (lane > 0) {
+            socket.pipeline().addFirst(new LanePreface(lane));
+        }
+        return track(socket);
+    }
+
     /** Takes the status with which a call on an opened channel has ended. */
-    void closed(InetSocketAddress address, Status status) {
+    void closed(InetSocketAddress address, int lane, Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof NotSslRecordException && credentials.isOptional()) {
                 if (plaintextPeers.size() >= PLAINTEXT_PEERS_MAX) {
                     plaintextPeers.clear();
                 }
-                plaintextPeers.add(address);
+                plaintextPeers.add(new Target(address, lane));
             }
         }
     }
@@ -99,23 +103,27 @@ final class Channels {
                             public void channelRegistered(ChannelHandlerContext context) {
                                 sockets.add(socket);
                                 socket.closeFuture().addListener(_ -> sockets.remove(socket));
-                                context.fireChannelRegistered();
+                                // First, because a socket that has changed its loop gets the event
+                                // twice.
                                 context.pipeline().remove(this);
+                                context.fireChannelRegistered();
                             }
                         });
         return socket;
     }
 
     private void closeUntrusted(PeerTls tls) {
-        for (Channel socket : sockets) {
-            SslHandler handler = socket.pipeline().get(SslHandler.class);
-            if (handler != null && !tls.trusts(handler.engine().getSession())) {
-                LOG.info(
-                        "closing the link with {}: it was not authenticated by a currently trusted CA",
-                        socket.remoteAddress());
-                // Below gRPC, which would wait for the stream to end.
-                socket.pipeline().context(handler).close();
-            }
+        sockets.forEach(socket -> socket.eventLoop().execute(() -> closeIfUntrusted(socket, tls)));
+    }
+
+    private static void closeIfUntrusted(Channel socket, PeerTls tls) {
+        SslHandler handler = socket.pipeline().get(SslHandler.class);
+        if (handler != null && !tls.trusts(handler.engine().getSession())) {
+            LOG.info(
+                    "closing the link with {}: it was not authenticated by a currently trusted CA",
+                    socket.remoteAddress());
+            // Below gRPC, which would wait for the stream to end.
+            socket.pipeline().context(handler).close();
         }
     }
 }

@@ -43,7 +43,7 @@ final class GrpcCalls implements PeerCalls {
                             if (resolved.isUnresolved()) {
                                 throw new IllegalStateException("cannot resolve " + address);
                             }
-                            return new Target(resolved, channels.open(resolved));
+                            return new Target(resolved, channels.open(resolved, 0));
                         },
                         Thread.ofVirtual().name("peer-lookup")::start);
         return new Connection() {
@@ -75,7 +75,7 @@ final class GrpcCalls implements PeerCalls {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
                         if (!response.isDone()) {
-                            channels.closed(target.address(), status);
+                            channels.closed(target.address(), 0, status);
                             response.completeExceptionally(status.asException());
                         }
                     }

@@ -17,8 +17,10 @@ final class GrpcDialer implements PeerConnection.Dialer {
 
     private final Loop loop;
     private final Channels channels;
+    private final int lane;
 
-    GrpcDialer(Loop loop, Channels channels) {
+    GrpcDialer(Loop loop, Channels channels, int lane) {
+        this.lane = lane;
 
         this.loop = loop;
         this.channels = channels;
@@ -26,9 +28,9 @@ final class GrpcDialer implements PeerConnection.Dialer {
 
     @Override
     public PeerConnection dial(InetSocketAddress address, PeerConnection.Listener listener) {
-        ManagedChannel channel = channels.open(address);
+        ManagedChannel channel = channels.open(address, lane);
         DialledStream connection = new DialledStream(loop, channel, address.toString(), listener);
-        connection.open(status -> channels.closed(address, status));
+        connection.open(status -> channels.closed(address, lane, status));
         return connection;
     }
 

@@ -1,11 +1,10 @@
 package io.carillon.cluster.link.grpc;
 
+import io.carillon.cluster.link.LinkEnds;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
-import io.carillon.cluster.link.inbound.PeerHandler;
-import io.carillon.cluster.link.peer.PeerListener;
 import io.carillon.cluster.membership.PeerCalls;
 import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.Loop;
@@ -21,66 +20,78 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
- * A node's links over gRPC: a server for the streams of its peers, a channel to each of them, and
- * one thread for all of it.
+ * A node's links over gRPC: a server for the streams of its peers, and for each lane a thread and a
+ * channel to each peer.
  */
 public final class GrpcLinks implements AutoCloseable {
     /** What a connection may have on its way to a reader that does not read. */
     static final int FLOW_CONTROL_BYTES = 1 << 20;
 
-    private static final long HANDSHAKE_SECONDS = 10;
+    static final long HANDSHAKE_SECONDS = 10;
     private static final long KEEP_ALIVE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 5;
 
-    private final IoLoop io;
-    private final Loop loop;
+    private final List<IoLoop> threads;
     private final Credentials credentials;
-    private final PeerLinks links;
+    private final List<PeerLinks> lanes = new ArrayList<>();
     private final GrpcCalls calls;
     private final ReleaseProbe probe;
     private final Server server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private GrpcLinks(
-            IoLoop io,
+            List<IoLoop> threads,
             InetSocketAddress bind,
             Credentials credentials,
             ChannelHandler entrance,
             LinkIdentity self,
             LinkSettings settings,
-            PeerHandler handler,
-            PeerListener listener)
+            List<LinkEnds> ends)
             throws IOException {
-        this.io = io;
+        this.threads = threads;
         this.credentials = credentials;
-        this.loop = new NettyLoop(io.loop(), "link-0");
-        Channels channels = new Channels(io, credentials, settings);
+
+        Channels channels = new Channels(threads, credentials, settings);
         this.calls = new GrpcCalls(channels);
         this.probe = new ReleaseProbe(channels);
-        this.links =
-                new PeerLinks(
-                        loop,
-                        new GrpcDialer(loop, channels),
-                        self,
-                        settings,
-                        handler,
-                        listener,
-                        new SplittableRandom());
+        for (int lane = 0; lane < ends.size(); lane++) {
+            Loop loop = new NettyLoop(threads.get(lane).loop(), "link-" + lane);
+            lanes.add(
+                    new PeerLinks(
+                            loop,
+                            new GrpcDialer(loop, channels, lane),
+                            self,
+                            settings,
+                            ends.get(lane).handler(),
+                            ends.get(lane).listener(),
+                            new SplittableRandom()));
+        }
+        IoLoop io = threads.getFirst();
         ServerChannel socket = io.newServerChannel();
-        socket.pipeline().addLast(entrance, channels.acceptor());
+        socket.pipeline().addLast(entrance);
+        if (threads.size() > 1) {
+            socket.pipeline().addLast(new LaneAcceptor(threads));
+        }
+        socket.pipeline().addLast(channels.acceptor());
+        Consumer<SocketAddress> known = socket.pipeline()::fireUserEventTriggered;
         ServerCallHandler<Frame, Frame> streams =
-                (call, _) ->
-                        AcceptedStream.take(
-                                call, loop, links, socket.pipeline()::fireUserEventTriggered);
+                (call, _) -> AcceptedStream.take(call, currentLane(), known);
         ServerCallHandler<Frame, Frame> requests =
-                (call, _) -> calls.accept(call, socket.pipeline()::fireUserEventTriggered);
+                (call, _) ->
+                        loop().isInside()
+                                ? calls.accept(call, known)
+                                : reject(call, Status.UNIMPLEMENTED);
         this.server =
                 NettyServerBuilder.forAddress(bind, credentials.server())
                         .bossEventLoopGroup(io.group())
@@ -110,6 +121,7 @@ public final class GrpcLinks implements AutoCloseable {
      * @param tls how nodes prove themselves; empty for plain connections
      * @param entrance stands at the listening socket, where it sees each connection; an event tells
      *     it the address of each peer that has shown who it is
+     * @param ends one for each lane, the cluster loop's first
      * @throws LinkException if the address cannot be bound, or a file is no good
      */
     public static GrpcLinks start(
@@ -118,17 +130,15 @@ public final class GrpcLinks implements AutoCloseable {
             ChannelHandler entrance,
             LinkIdentity self,
             LinkSettings settings,
-            PeerHandler handler,
-            PeerListener listener)
+            List<LinkEnds> ends)
             throws LinkException {
         TransportLog.install();
         Credentials credentials = new Credentials(tls);
-        IoLoop io = IoLoop.start();
+        List<IoLoop> threads = ends.stream().map(_ -> IoLoop.start()).toList();
         try {
-            return new GrpcLinks(
-                    io, bind, credentials, entrance, self, settings, handler, listener);
+            return new GrpcLinks(threads, bind, credentials, entrance, self, settings, ends);
         } catch (IOException | RuntimeException e) {
-            io.stop();
+            threads.forEach(IoLoop::stop);
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new LinkException(
                     "links between nodes cannot use the address "
@@ -142,14 +152,22 @@ public final class GrpcLinks implements AutoCloseable {
     private ServerCallHandler<Frame, Frame> ifTrusted(ServerCallHandler<Frame, Frame> handler) {
         return (call, headers) -> {
             if (credentials.rejects(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))) {
-                call.close(
+                return reject(
+                        call,
                         Status.UNAUTHENTICATED.withDescription(
-                                "TLS failure: the certificate is no longer trusted"),
-                        new Metadata());
-                return new ServerCall.Listener<>() {};
+                                "TLS failure: the certificate is no longer trusted"));
             }
             return handler.startCall(call, headers);
         };
+    }
+
+    private static ServerCall.Listener<Frame> reject(ServerCall<Frame, Frame> call, Status status) {
+        call.close(status, new Metadata());
+        return new ServerCall.Listener<>() {};
+    }
+
+    private PeerLinks currentLane() {
+        return lanes.stream().filter(lane -> lane.loop().isInside()).findFirst().orElseThrow();
     }
 
     public PeerCalls calls() {
@@ -170,12 +188,17 @@ public final class GrpcLinks implements AutoCloseable {
     }
 
     public PeerLinks links() {
-        return links;
+        return lanes.getFirst();
     }
 
-    /** The loop of all links, on the thread {@code link-0}. */
+    /** The links of each lane, beginning with {@link #links}. */
+    public List<PeerLinks> lanes() {
+        return List.copyOf(lanes);
+    }
+
+    /** The cluster loop, on the thread {@code link-0}. */
     public Loop loop() {
-        return loop;
+        return links().loop();
     }
 
     /** Where peers can dial this node. */
@@ -193,18 +216,21 @@ public final class GrpcLinks implements AutoCloseable {
         return credentials.reload();
     }
 
-    /** Gives all peers up, ends all connections and the thread; waits for that, ten seconds. */
+    /** Gives all peers up, ends all connections and threads; waits for that, ten seconds. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        CountDownLatch ended = new CountDownLatch(1);
-        loop.execute(
-                () -> {
-                    links.close();
-                    ended.countDown();
-                });
+        CountDownLatch ended = new CountDownLatch(lanes.size());
+        for (PeerLinks lane : lanes) {
+            lane.loop()
+                    .execute(
+                            () -> {
+                                lane.close();
+                                ended.countDown();
+                            });
+        }
         try {
             if (ended.await(CLOSE_SECONDS, TimeUnit.SECONDS)) {
                 server.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -212,6 +238,6 @@ public final class GrpcLinks implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        io.stop();
+        threads.forEach(IoLoop::stop);
     }
 }

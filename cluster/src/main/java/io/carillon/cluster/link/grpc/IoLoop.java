@@ -2,6 +2,7 @@ package io.carillon.cluster.link.grpc;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
@@ -16,19 +17,24 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one thread for all that nodes say to each other: by the kernel's epoll where its native part
- * loads, else by Java's own selector.
+ * The thread of one lane: by the kernel's epoll where its native part loads, else by Java's own
+ * selector.
  */
 record IoLoop(
         EventLoopGroup group,
         Class<? extends Channel> channel,
         ChannelFactory<? extends ServerChannel> serverChannels) {
+    /** The loop for an accepted connection, if not that of the listening socket. */
+    static final AttributeKey<EventLoop> CHOSEN = AttributeKey.valueOf("carillon.lane");
+
     private static final long STOP_TIMEOUT_SECONDS = 5;
 
     /** Sockets are read after this much task time. Netty's default is a whole election timeout. */
@@ -48,6 +54,12 @@ record IoLoop(
 
     private static EventLoopGroup newGroup(IoHandlerFactory handlers) {
         return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("link"), handlers) {
+            @Override
+            public ChannelFuture register(Channel socket) {
+                return Objects.requireNonNullElse(socket.attr(CHOSEN).get(), next())
+                        .register(socket);
+            }
+
             @Override
             protected IoEventLoop newChild(
                     Executor executor, IoHandlerFactory factory, Object... args) {

@@ -23,7 +23,7 @@ record ReleaseProbe(Channels channels) {
      * certificate, such as the admin API.
      */
     boolean findsOlderRelease(InetSocketAddress address) {
-        ManagedChannel channel = channels.open(address);
+        ManagedChannel channel = channels.open(address, 0);
         try {
             Response call = attempt(channel, LinkMethod.CALL);
             return call.code() == Status.Code.UNIMPLEMENTED

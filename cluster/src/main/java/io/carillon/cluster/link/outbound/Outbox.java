@@ -24,10 +24,10 @@ public final class Outbox {
     /** Large urgent messages, apart so that they neither delay nor displace heartbeats. */
     private final Queue<Outgoing> bulk = new ConcurrentLinkedQueue<>();
 
-    private final AtomicLong bulkBytes = new AtomicLong();
-    private final AtomicLong urgentBytes = new AtomicLong();
-    private final AtomicLong keptBytes = new AtomicLong();
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong bulkBytes;
+    private final AtomicLong urgentBytes;
+    private final AtomicLong keptBytes;
+    private final AtomicLong waitingBytes;
     private final AtomicBoolean drainAsked = new AtomicBoolean();
     private volatile boolean up;
     private volatile int version;
@@ -36,8 +36,23 @@ public final class Outbox {
     /** No drain is of use: the peer is down, or the wire will say when it is ready. */
     private volatile boolean blocked = true;
 
-    public Outbox(LinkSettings settings) {
+    /**
+     * @param sibling another lane's queue for the same peer, whose limits this one shares
+     */
+    public Outbox(LinkSettings settings, @Nullable Outbox sibling) {
         this.settings = settings;
+        this.bulkBytes = sibling == null ? new AtomicLong() : sibling.bulkBytes;
+        this.urgentBytes = sibling == null ? new AtomicLong() : sibling.urgentBytes;
+        this.keptBytes = sibling == null ? new AtomicLong() : sibling.keptBytes;
+        this.waitingBytes = sibling == null ? new AtomicLong() : sibling.waitingBytes;
+    }
+
+    /** Adds it beyond the limit; see {@code PeerLink.offerBatch}. */
+    public void add(ReliableMessage message) {
+        if (!closed) {
+            keptBytes.addAndGet(message.costBytes());
+            queue.add(message);
+        }
     }
 
     /** False if it is not taken: too much waits, or the peer was given up. */

@@ -122,6 +122,12 @@ public final class Sender implements OutboundConnection.Owner {
         }
     }
 
+    /** Skips the backoff, since the peer is known to listen there. */
+    public void dialNow(InetSocketAddress where) {
+        dialled &= state != State.WAITING;
+        dialAt(where);
+    }
+
     /** Ends for good; what is kept goes back. */
     public void giveUp() {
         boolean wasUp = state == State.UP;

@@ -39,4 +39,30 @@ public record LinkStats(
         long keptBytes,
         long waitingBytes,
         int callsOpen,
-        Durations roundTrips) {}
+        Durations roundTrips) {
+
+    /**
+     * Adds a lane's traffic. Lanes share their queue limits, so only the first one's queues count.
+     */
+    public LinkStats plus(LinkStats lane, boolean first) {
+        return new LinkStats(
+                up && lane.up,
+                bytesOut + lane.bytesOut,
+                messagesOut + lane.messagesOut,
+                framesOut + lane.framesOut,
+                bytesIn + lane.bytesIn,
+                messagesIn + lane.messagesIn,
+                droppedLossy + lane.droppedLossy,
+                refusedKept + lane.refusedKept,
+                tooLarge + lane.tooLarge,
+                resent + lane.resent,
+                returned + lane.returned,
+                Math.max(connects, lane.connects),
+                calls + lane.calls,
+                callsFailed + lane.callsFailed,
+                keptBytes + (first ? lane.keptBytes : 0),
+                waitingBytes + (first ? lane.waitingBytes : 0),
+                callsOpen + lane.callsOpen,
+                roundTrips);
+    }
+}

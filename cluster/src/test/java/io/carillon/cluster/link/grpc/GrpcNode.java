@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.LinkEnds;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
@@ -15,6 +16,7 @@ import io.carillon.cluster.link.message.ReliableMessage;
 import io.carillon.cluster.link.peer.PeerListener;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -51,9 +53,14 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     final AtomicInteger returned = new AtomicInteger();
     final ConcurrentLinkedQueue<Batch> undone = new ConcurrentLinkedQueue<>();
     volatile boolean slow;
+    volatile String receivedOn = "";
+
+    /** The lane on which it dials. */
+    int lane;
 
     GrpcNode(String name, int port, LinkIdentity identity, Optional<LinkTls> tls)
             throws LinkException {
+
         this.name = name;
         this.grpc =
                 GrpcLinks.start(
@@ -62,8 +69,7 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
                         new ChannelInboundHandlerAdapter(),
                         identity,
                         QUICK,
-                        this,
-                        this);
+                        Collections.nCopies(3, new LinkEnds(this, this)));
     }
 
     static GrpcNode start(String name) throws LinkException {
@@ -91,7 +97,7 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     }
 
     PeerLink to(String peer, InetSocketAddress address) {
-        return grpc.links().connect(new NodeId(peer), address);
+        return grpc.lanes().get(lane).connect(new NodeId(peer), address);
     }
 
     void expect(String event) throws InterruptedException {
@@ -113,6 +119,7 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
 
     @Override
     public void received(Batch batch) {
+        receivedOn = Thread.currentThread().getName();
         for (Message each : batch.messages()) {
             switch (each) {
                 case Message.Told told -> numbers.add(told.body().getInt());

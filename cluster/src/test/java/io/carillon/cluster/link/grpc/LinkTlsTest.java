@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.link.PeerLink;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -151,8 +152,9 @@ class LinkTlsTest {
         }
     }
 
-    @Test
-    void removingACaClosesItsLinksInBothDirectionsAndNoOthers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void removingACaClosesItsLinksInBothDirectionsAndNoOthers(int lane) throws Exception {
         X509Bundle removed = authority();
         Files.writeString(
                 folder.resolve("ca.pem"),
@@ -160,8 +162,8 @@ class LinkTlsTest {
         try (GrpcNode a = node("a", files("a", authority));
                 GrpcNode b = node("b", files("b", removed));
                 GrpcNode c = node("c", files("c", authority))) {
-            link(a, b);
-            link(a, c);
+            link(a, b, lane);
+            link(a, c, lane);
             Files.writeString(folder.resolve("ca.pem"), authority.getCertificatePEM());
             a.grpc.reloadCertificates();
             a.expect("down b");
@@ -174,8 +176,9 @@ class LinkTlsTest {
         }
     }
 
-    @Test
-    void aNodeThatAllowsPlaintextLinksToNodesWithAndWithoutTls() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aNodeThatAllowsPlaintextLinksToNodesWithAndWithoutTls(int lane) throws Exception {
         LinkTls files = files("a", authority);
         try (GrpcNode a =
                         node(
@@ -189,8 +192,8 @@ class LinkTlsTest {
                                         false));
                 GrpcNode b = GrpcNode.start("b");
                 GrpcNode c = node("c", files("c", authority))) {
-            link(a, b);
-            link(a, c);
+            link(a, b, lane);
+            link(a, c, lane);
         }
     }
 
@@ -234,11 +237,15 @@ class LinkTlsTest {
         }
     }
 
-    private static void link(GrpcNode one, GrpcNode other) throws InterruptedException {
-        one.to(other);
+    private static void link(GrpcNode one, GrpcNode other, int lane) throws Exception {
+        one.lane = lane;
+        other.lane = lane;
+        PeerLink link = one.to(other);
         other.to(one);
         one.expect("up " + other.name + " 1");
         other.expect("up " + one.name + " 1");
+        link.call((byte) 1, new byte[0], 30_000).get();
+        assertEquals("link-" + lane, other.receivedOn);
     }
 
     @Test

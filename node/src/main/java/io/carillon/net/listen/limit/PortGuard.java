@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.concurrent.EventExecutor;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Stands at the listening socket of a port whose users show who they are. Of connections over which
  * nobody has there may be as many as {@link WaitingConnections} bears, and each may have sent so
  * much. Who serves the port tells it who has, by an event: the address of that connection's other
- * end. For a server whose connections are all on the loop of its socket.
+ * end. Connections become active on the loop of the socket, and may then move to another.
  */
 @OnEventLoop
 public final class PortGuard extends ChannelInboundHandlerAdapter {
@@ -30,6 +31,7 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
     static final int NEWCOMER_BYTES_MAX = 512 << 10;
 
     private final String port;
+    private final int connectionsMax;
     private final LongAdder refusals;
     private final WaitingConnections waiting;
     private final Map<SocketAddress, Newcomer> newcomers = new HashMap<>();
@@ -43,6 +45,12 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
      * @param refusals counts connections that were closed since there were too many
      */
     public PortGuard(String port, LongAdder refusals) {
+        this(port, refusals, 1);
+    }
+
+    /** For users that each open that many connections. */
+    public PortGuard(String port, LongAdder refusals, int perUser) {
+        this.connectionsMax = CONNECTIONS_MAX * perUser;
         this.port = port;
         this.refusals = refusals;
         this.waiting = new WaitingConnections("unauthenticated connections to " + port);
@@ -51,14 +59,14 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        if (open >= CONNECTIONS_MAX) {
+        if (open >= connectionsMax) {
             refusals.increment();
             connection.unsafe().closeForcibly(); // it has no event loop yet
             if (line.isDue()) {
                 LOG.warn(
                         "reached the limit of {} connections to {}, rejecting new ones; similar messages are"
                                 + " suppressed for a minute",
-                        CONNECTIONS_MAX,
+                        connectionsMax,
                         port);
             }
             return;
@@ -91,16 +99,10 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             SocketAddress remote = connection.remoteAddress();
+            EventExecutor guardLoop = context.executor();
             open++;
             newcomers.put(remote, this);
-            connection
-                    .closeFuture()
-                    .addListener(
-                            _ -> {
-                                open--;
-                                newcomers.remove(remote, this);
-                                waiting.remove(connection);
-                            });
+            connection.closeFuture().addListener(_ -> runOn(guardLoop, () -> closed(remote)));
             if (!waiting.add(connection)) {
                 refusals.increment();
             }
@@ -131,9 +133,29 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
             }
         }
 
+        private void closed(SocketAddress remote) {
+            open--;
+            newcomers.remove(remote, this);
+            waiting.remove(connection);
+        }
+
         void letIn() {
             waiting.remove(connection);
-            connection.pipeline().remove(this);
+            runOn(
+                    connection.eventLoop(),
+                    () -> {
+                        if (connection.isOpen()) {
+                            connection.pipeline().remove(this);
+                        }
+                    });
+        }
+    }
+
+    private static void runOn(EventExecutor loop, Runnable task) {
+        if (loop.inEventLoop()) {
+            task.run();
+        } else if (!loop.isShuttingDown()) {
+            loop.execute(task);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.carillon.address.Network;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.timing.ThrottledLog;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,7 +70,10 @@ public final class WaitingConnections {
         Network from = chosen.getValue();
         waiting.remove(channel);
         // From the lowest handler: others would wait until the other end has said good-bye.
-        channel.pipeline().firstContext().close();
+        ChannelHandlerContext lowest = channel.pipeline().firstContext();
+        if (lowest != null) { // else another loop has just closed it
+            lowest.close();
+        }
         if (line.isDue()) {
             LOG.warn(
                     "more than {} {}: closing those from {}, which has the most; similar messages are suppressed"

@@ -6,12 +6,13 @@ import io.carillon.loop.Loop;
 import io.carillon.peers.publish.Gate;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets what other nodes publish through to the connections of this one while it holds its lease.
  * Else clients may have been let in elsewhere, and their former connections here are told nothing
- * until they are known: what comes waits, in its order. On the cluster loop.
+ * until they are known: what comes waits, in its order. On its lane.
  */
 public final class DeliveryGate implements Gate {
     private static final int OVERHEAD_BYTES = 256;
@@ -19,8 +20,8 @@ public final class DeliveryGate implements Gate {
     private final Loop loop;
     private final long bytesMax;
     private final Queue<Held> waiting = new ArrayDeque<>();
-    private long waitingBytes;
-    private @Nullable Lease lease;
+    private final AtomicLong waitingBytes;
+    private volatile @Nullable Lease lease;
 
     private record Held(NodeId from, Runnable task, int bytes) {}
 
@@ -28,8 +29,10 @@ public final class DeliveryGate implements Gate {
      * Lets nothing through before {@link #setLease}.
      *
      * @param bytesMax what may wait; more is refused
+     * @param waitingBytes shared by the gates of all lanes
      */
-    public DeliveryGate(Loop loop, long bytesMax) {
+    public DeliveryGate(Loop loop, long bytesMax, AtomicLong waitingBytes) {
+        this.waitingBytes = waitingBytes;
         this.loop = loop;
         this.bytesMax = bytesMax;
     }
@@ -42,9 +45,18 @@ public final class DeliveryGate implements Gate {
     /** The lease is about to be held again, and nobody has been told of a subscription since. */
     public void open() {
         loop.assertInside();
-        waitingBytes = 0;
+
         while (!waiting.isEmpty()) {
-            waiting.remove().task().run();
+            Held next = waiting.remove();
+            waitingBytes.addAndGet(-next.bytes());
+            next.task().run();
+        }
+    }
+
+    /** Delivers what waits, if the lease is held. */
+    public void openIfHeld() {
+        if (isHeld()) {
+            open();
         }
     }
 
@@ -55,7 +67,7 @@ public final class DeliveryGate implements Gate {
     public void forget(NodeId node) {
         loop.assertInside();
         for (Held each : waiting) {
-            waitingBytes -= each.from().equals(node) ? each.bytes() : 0;
+            waitingBytes.addAndGet(each.from().equals(node) ? -each.bytes() : 0);
         }
         waiting.removeIf(each -> each.from().equals(node));
     }
@@ -66,9 +78,9 @@ public final class DeliveryGate implements Gate {
         int bytes = OVERHEAD_BYTES + messageBytes;
         if (waiting.isEmpty() && isHeld()) {
             task.run();
-        } else if (waitingBytes + bytes <= bytesMax) {
+        } else if (waitingBytes.get() + bytes <= bytesMax) {
             waiting.add(new Held(from, task, bytes));
-            waitingBytes += bytes;
+            waitingBytes.addAndGet(bytes);
         } else {
             refused.run();
         }

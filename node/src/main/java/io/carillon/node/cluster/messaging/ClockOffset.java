@@ -9,7 +9,7 @@ final class ClockOffset {
     /** 100 ppm. */
     private static final int DRIFT_DIVISOR = 10_000;
 
-    private int offset;
+    private volatile int offset;
     private int measuredAt;
     private long error = Integer.MAX_VALUE;
 

@@ -5,6 +5,7 @@ import static io.carillon.shard.api.Whereabouts.Plain.HERE;
 import static io.carillon.shard.api.Whereabouts.Plain.UNKNOWN;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.messaging.Lane;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.Topic;
@@ -37,14 +38,14 @@ public final class LocateProtocol implements Locator {
     private final LocateRequests requests;
 
     public LocateProtocol(
-            CoreHost host,
+            Lane lane,
             ShardLeaders leaders,
             Shards shards,
             TopicTrie trie,
             DeliveryLoops deliveryLoops) {
-        this.loop = host.loop();
+        this.loop = lane.loop();
         this.leaders = leaders;
-        this.requests = new LocateRequests(host, shards, trie, deliveryLoops);
+        this.requests = new LocateRequests(lane, shards, trie, deliveryLoops);
     }
 
     @Override
@@ -90,7 +91,7 @@ public final class LocateProtocol implements Locator {
         return leaders.leader(Shards.number(client.clientId(), leaders.count()));
     }
 
-    /** On the cluster loop. */
+    /** On its lane. */
     private final class Lookup {
         final CompletableFuture<List<NodeId>> result = new CompletableFuture<>();
         private final Addressee client;

@@ -6,6 +6,7 @@ import static io.carillon.shard.api.Whereabouts.Plain.UNKNOWN;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.messaging.Lane;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
@@ -29,10 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the look-ups of a turn in batches, and responds to those of other nodes. On the cluster
- * loop.
- */
+/** Sends the look-ups of a turn in batches, and responds to those of other nodes. On its lane. */
 final class LocateRequests {
     private static final long TIMEOUT_MILLIS = 1_000;
     private static final int BATCH_CHARS_MAX = 8_192;
@@ -53,13 +51,13 @@ final class LocateRequests {
     private final DeliveryLoops deliveryLoops;
     private final LinkedHashMap<Destination, Batch> open = new LinkedHashMap<>();
 
-    LocateRequests(CoreHost host, Shards shards, TopicTrie trie, DeliveryLoops deliveryLoops) {
-        this.loop = host.loop();
-        this.sender = host.ends().sender();
+    LocateRequests(Lane lane, Shards shards, TopicTrie trie, DeliveryLoops deliveryLoops) {
+        this.loop = lane.loop();
+        this.sender = lane.sender();
         this.shards = shards;
         this.trie = trie;
         this.deliveryLoops = deliveryLoops;
-        host.ends().dispatcher().onQuestion(PeerMessageType.LOCATE, (_, asked) -> respond(asked));
+        lane.dispatcher().onQuestion(PeerMessageType.LOCATE, (_, asked) -> respond(asked));
     }
 
     /** The caller gets {@code UNKNOWN} if the node is null or does not respond. */

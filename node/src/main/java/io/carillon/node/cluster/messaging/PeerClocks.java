@@ -5,13 +5,14 @@ import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.net.loop.Latencies;
 import io.carillon.peers.ReceiverClock;
 import io.netty.util.concurrent.Ticker;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -23,9 +24,9 @@ public final class PeerClocks {
     private static final long INTERVAL_MILLIS = 2_000;
 
     private final PeerSender sender;
-    private final Map<NodeId, ClockOffset> offsets = new HashMap<>();
+    private final Map<NodeId, ClockOffset> offsets = new ConcurrentHashMap<>();
 
-    PeerClocks(PeerSender sender) {
+    public PeerClocks(PeerSender sender) {
         this.sender = sender;
     }
 
@@ -62,11 +63,14 @@ public final class PeerClocks {
                         .thenAccept(
                                 response -> {
                                     int remote = ByteBuffer.wrap(response).getInt();
-                                    offsets.computeIfAbsent(peer, _ -> new ClockOffset())
-                                            .measured(sent, remote, Latencies.moment(ticker));
+                                    ClockOffset offset =
+                                            offsets.getOrDefault(peer, new ClockOffset());
+                                    offset.measured(sent, remote, Latencies.moment(ticker));
+                                    offsets.put(peer, offset);
                                 });
     }
 
+    @AnyThread
     ReceiverClock of(NodeId peer) {
         return arrival -> {
             ClockOffset offset = offsets.get(peer);

@@ -2,9 +2,13 @@ package io.carillon.node.cluster.messaging;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.messaging.Lane;
+import io.carillon.cluster.messaging.Lanes;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.loop.Loop;
+import io.carillon.peers.LaneId;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.shard.Shards;
 import io.carillon.stream.StreamUnavailable;
@@ -12,12 +16,13 @@ import io.carillon.stream.partition.PartitionCodec;
 import io.carillon.stream.partition.PartitionCodec.Call;
 import io.carillon.stream.partition.PartitionResponse;
 import io.carillon.stream.partition.SharedPayloads;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Carries requests for stream partitions to the leaders of their shards. On the cluster loop. */
+/** Carries requests for stream partitions to the leaders of their shards. On its lane. */
 public final class StreamProtocol {
 
     /** Longer than a leader holds a poll. */
@@ -26,32 +31,49 @@ public final class StreamProtocol {
     /** Further requests fail, so that readers leave the links' calls to others. */
     private static final int IN_FLIGHT_MAX = 4_096;
 
+    private final Loop loop;
     private final PeerSender sender;
     private final ShardLeaders leaders;
     private final Shards shards;
 
-    private final SharedPayloads payloads = new SharedPayloads();
+    private final SharedPayloads payloads;
     private final Set<RemoteCall> inFlight = new LinkedHashSet<>();
 
     private record RemoteCall(int shard, CompletableFuture<PartitionResponse> response) {}
 
-    private StreamProtocol(PeerSender sender, ShardLeaders leaders, Shards shards) {
-        this.sender = sender;
+    private StreamProtocol(
+            Lane lane, ShardLeaders leaders, Shards shards, SharedPayloads payloads) {
+        this.loop = lane.loop();
+        this.sender = lane.sender();
         this.leaders = leaders;
         this.shards = shards;
+        this.payloads = payloads;
     }
 
-    public static void start(CoreHost host, ShardLeaders leaders, Shards shards) {
-        StreamProtocol protocol = new StreamProtocol(host.ends().sender(), leaders, shards);
-        host.ends()
-                .dispatcher()
-                .onQuestion(PeerMessageType.STREAM, (_, asked) -> protocol.respond(asked));
-        leaders.listen((shard, _) -> protocol.leaderChanged(shard));
+    /**
+     * @param leaders by lane
+     */
+    public static void start(Lanes lanes, List<ShardLeaders> leaders, Shards shards) {
+        SharedPayloads payloads = new SharedPayloads();
+        List<StreamProtocol> all = new ArrayList<>();
+        for (Lane lane : lanes.all()) {
+            StreamProtocol protocol =
+                    new StreamProtocol(lane, leaders.get(lane.index()), shards, payloads);
+            lane.dispatcher()
+                    .onQuestion(PeerMessageType.STREAM, (_, asked) -> protocol.respond(asked));
+            lane.update(() -> protocol.leaders.listen((shard, _) -> protocol.leaderChanged(shard)));
+            all.add(protocol);
+        }
         shards.streams()
                 .connect(
-                        (partition, request) ->
-                                CompletableFuture.completedFuture(new Call(partition, request))
-                                        .thenComposeAsync(protocol::send, host.loop()));
+                        (partition, request) -> {
+                            StreamProtocol protocol =
+                                    all.get(
+                                            LaneId.ofShard(
+                                                    partition.shard(shards.count()), all.size()));
+                            return CompletableFuture.completedFuture(new Call(partition, request))
+                                    .thenComposeAsync(protocol::send, protocol.loop);
+                        });
     }
 
     private CompletableFuture<PartitionResponse> send(Call call) {
@@ -77,7 +99,8 @@ public final class StreamProtocol {
                                                 PartitionCodec.decodeResponse(call, bytes)));
         RemoteCall remote = new RemoteCall(shard, response);
         inFlight.add(remote);
-        return response.whenComplete((_, _) -> inFlight.remove(remote));
+        // The link may belong to another lane.
+        return response.whenCompleteAsync((_, _) -> inFlight.remove(remote), loop);
     }
 
     /** A leader that failed silently would hold its requests until they time out. */

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionException;
 /**
  * Sends publications and session messages to other nodes, batching a turn's publications. A batch
  * is opened only where its link is sure to take it, and closed before anything else goes to that
- * node: so it changes neither what arrives nor the order. On the cluster loop.
+ * node: so it changes neither what arrives nor the order. On its lane.
  */
 public final class TrafficSender implements Peers {
     /** A larger message goes alone: it gains nothing, and may be too large for its receiver. */
@@ -37,14 +37,10 @@ public final class TrafficSender implements Peers {
     private final PeerSender sender;
     private final PeerClocks clocks;
 
-    public TrafficSender(PeerSender sender) {
+    public TrafficSender(PeerSender sender, PeerClocks clocks) {
         this.sender = sender;
-        this.clocks = new PeerClocks(sender);
+        this.clocks = clocks;
         sender.batchWith(this::close, this::closeAll);
-    }
-
-    public PeerClocks clocks() {
-        return clocks;
     }
 
     @Override
@@ -136,7 +132,7 @@ public final class TrafficSender implements Peers {
 
     private void offer(Open each) {
         lastLength = each.batch().length();
-        each.link().offer(each.delivery(), PeerMessageType.TRAFFIC, each.batch().toBytes());
+        each.link().offerBatch(each.delivery(), PeerMessageType.TRAFFIC, each.batch().toBytes());
     }
 
     private static boolean isLarge(Publishing publishing) {

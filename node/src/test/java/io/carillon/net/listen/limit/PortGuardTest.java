@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.LinkEnds;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.grpc.GrpcLinks;
@@ -29,6 +30,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -37,6 +39,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Strangers at a port whose users show who they are. */
 final class PortGuardTest {
@@ -149,19 +153,20 @@ final class PortGuardTest {
         }
     }
 
-    @Test
-    void nodesFindEachOtherWhoeverKeepsConnectionsOpen() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void nodesFindEachOtherWhoeverKeepsConnectionsOpen(int lane) throws Exception {
         CountDownLatch up = new CountDownLatch(1);
         GrpcLinks a = links("a", new PortGuard("a", new LongAdder()), up);
         GrpcLinks b = links("b", guard, new CountDownLatch(1));
         attack(b.address());
-        a.links().connect(new NodeId("b"), b.address());
+        a.lanes().get(lane).connect(new NodeId("b"), b.address());
         assertTrue(up.await(30, TimeUnit.SECONDS));
         // Each next attacker costs an earlier one its connection, and no node.
         attack(b.address());
         await().until(() -> refusals.sum() > ATTACKERS);
-        assertEquals(1, a.links().stats().get(new NodeId("b")).connects());
-        assertTrue(a.links().stats().get(new NodeId("b")).up());
+        assertEquals(1, a.lanes().get(lane).stats().get(new NodeId("b")).connects());
+        assertTrue(a.lanes().get(lane).stats().get(new NodeId("b")).up());
     }
 
     private GrpcLinks links(String name, PortGuard entrance, CountDownLatch up) throws Exception {
@@ -189,8 +194,7 @@ final class PortGuardTest {
                         entrance,
                         new LinkIdentity(new NodeId(name), "test", 16, incarnation),
                         LinkSettings.DEFAULTS,
-                        Batch::done,
-                        listener);
+                        Collections.nCopies(2, new LinkEnds(Batch::done, listener)));
         servers.add(links);
         return links;
     }

@@ -118,6 +118,7 @@ public final class FaultInjector {
             case ONE_WAY_PARTITION -> network.oneWay(node);
             case PARTIAL_PARTITION -> network.partial(node);
             case BROKEN_LINK -> network.breakLink(node);
+            case LANE_FAILURE -> network.failLane(node);
             case SLOW_NETWORK -> network.slow(node);
             case FALSE_SUSPICION -> network.suspect(node);
             case HUNG_DISK -> disks.hang(node, millis);

@@ -83,6 +83,26 @@ final class NetworkFaults {
         return outages.note("the link of " + node + " and " + peer + " breaks", 1_000);
     }
 
+    boolean failLane(SimNode node) {
+        if (node.lanes() < 2) {
+            return false;
+        }
+        SimNode peer = peerOf(node);
+        int lane = run.world.random().nextInt(node.lanes());
+        long millis = run.any(List.of(50, 400, 1_500, 6_000));
+        String kind = run.any(List.of("breaks", "loses packets", "hangs"));
+        switch (kind) {
+            case "breaks" -> run.cluster.network().breakLane(node, peer, lane);
+            case "hangs" -> node.stallLane(lane, millis);
+            default -> run.cluster.network().stallLane(node, peer, lane, millis);
+        }
+        return outages.begin(
+                "lane " + lane + " of " + node + " to " + peer + " " + kind,
+                millis,
+                () -> {},
+                () -> {});
+    }
+
     boolean slow(SimNode node) {
         if (run.world.chance(50)) {
             SimNetwork network = run.cluster.network();

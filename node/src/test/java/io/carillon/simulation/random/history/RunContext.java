@@ -83,6 +83,14 @@ public final class RunContext {
         int number = cluster.nodes().size();
         SimNode node = cluster.add(settings.ofNode(number));
         node.cores(plan.pick("cores " + number, 1, 1, 2, 3));
+        if (plan.nodes() > 1 && plan.chance("lanes", plan.has(Fault.LANE_FAILURE) ? 100 : 30)) {
+            // Nodes with unequal cores have unequal lanes; earlier releases have none.
+            node.set(
+                    "cluster.lanes",
+                    plan.chance("equal lanes", 40)
+                            ? "2"
+                            : plan.pick("lanes " + number, "0", "1", "2", "2", "3"));
+        }
         boolean large = plan.usesDefaults() || plan.has(Feature.DISK_BUDGET);
         node.heapBytes(large ? 1L << 30 : plan.pick("heap", 128L, 256L, 2048L) << 20);
         node.disk()

@@ -1,0 +1,81 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.messaging.Lane;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.node.cluster.lease.DeliveryGate;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.peers.publish.PeerPublishReceiver;
+import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.peers.session.ClusterSessions;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The parts that carry one lane's messages and sessions. They belong to its loop. */
+record TrafficLane(
+        Lane lane,
+        ShardLeaders leaders,
+        PublishDispatcher dispatcher,
+        PeerPublishReceiver receiver,
+        DeliveryGate gate,
+        ClusterSessions sessions) {
+    private static final long FLUSH_MILLIS_MAX = 1_000;
+
+    /** Runs the task on this lane, at once if the caller is there. */
+    void run(Runnable task) {
+        if (lane.loop().isInside()) {
+            task.run();
+        } else {
+            lane.loop().offer(task);
+        }
+    }
+
+    /** See {@link Traffic#gone}. */
+    Runnable gone(NodeId node) {
+        AtomicReference<Runnable> endConnections = new AtomicReference<>(() -> {});
+        lane.update(
+                () -> {
+                    lane.departing(node);
+                    dispatcher.gone(node);
+                    gate.forget(node);
+                    endConnections.set(sessions.lost(node));
+                });
+        return () ->
+                lane.update(
+                        () -> {
+                            lane.departed(node);
+                            endConnections.get().run();
+                        });
+    }
+
+    /** See {@link Traffic#forgottenBy}. */
+    void forgottenBy(NodeId node) {
+        lane.update(
+                () -> {
+                    dispatcher.gone(node);
+                    sessions.forgottenBy(node);
+                });
+    }
+
+    /** Completes once the reachable peers have what this lane was given so far. */
+    CompletableFuture<Void> flush() {
+        PeerSender sender = lane.sender();
+        // Any response, also a refusal, follows the earlier messages.
+        return CompletableFuture.completedFuture(new byte[0])
+                .thenComposeAsync(
+                        empty ->
+                                CompletableFuture.allOf(
+                                        sender.others().stream()
+                                                .map(
+                                                        node ->
+                                                                sender.askInOrder(
+                                                                        node,
+                                                                        PeerMessageType.DONE,
+                                                                        empty,
+                                                                        FLUSH_MILLIS_MAX))
+                                                .toArray(CompletableFuture<?>[]::new)),
+                        lane.loop())
+                .exceptionally(_ -> null);
+    }
+}
