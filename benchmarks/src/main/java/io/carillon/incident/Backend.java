@@ -7,27 +7,24 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
-import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.function.Consumer;
 
 /** Consumes the messages of some devices as fast as they come. */
 final class Backend extends Link {
-    private final int number;
-    private final List<Device> devices;
+    private final String filter;
+    private final Consumer<byte[]> consumer;
     boolean subscribed;
 
-    Backend(int number, List<Device> devices) {
-        super("backend-" + number, number);
-        this.number = number;
-        this.devices = devices;
+    Backend(Clients clients, int number, Consumer<byte[]> consumer) {
+        super(clients.login(), "backend-" + number, number);
+        this.filter = clients.filter().apply(number);
+        this.consumer = consumer;
     }
 
     @Override
     void accepted(boolean sessionPresent) {
         if (!subscribed || !sessionPresent) {
-            write(
-                    Subscribe.of(
-                            1, "dev/" + number + "/#", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            write(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
         }
     }
 
@@ -35,8 +32,7 @@ final class Backend extends Link {
     void received(Packet packet) {
         subscribed |= packet instanceof Suback;
         if (packet instanceof Publish publish) {
-            ByteBuffer payload = ByteBuffer.wrap(publish.message().payload());
-            devices.get(payload.getInt()).arrived(payload.getInt(), payload.getLong());
+            consumer.accept(publish.message().payload());
             write(new Puback(publish.packetId()));
         }
     }

@@ -16,8 +16,7 @@ final class Device extends Link {
     private static final int WINDOW = 256;
 
     private final int number;
-    private final Topic topic;
-    private final int payloadBytes;
+    private final Clients clients;
     private final Tally tally;
     private final long[] sentNanos = new long[WINDOW];
     private final BitSet acknowledged = new BitSet();
@@ -25,11 +24,10 @@ final class Device extends Link {
     private int sent;
     private int answered;
 
-    Device(int number, int backend, int payloadBytes, Tally tally) {
-        super("device-" + number, number);
+    Device(Clients clients, int number, Tally tally) {
+        super(clients.login(), "device-" + number, number);
         this.number = number;
-        this.topic = Topic.of("dev/" + backend + "/" + number);
-        this.payloadBytes = payloadBytes;
+        this.clients = clients;
         this.tally = tally;
     }
 
@@ -44,7 +42,7 @@ final class Device extends Link {
 
     private void transmit(int sequence, boolean dup) {
         ByteBuffer payload =
-                ByteBuffer.allocate(payloadBytes)
+                ByteBuffer.allocate(clients.payloadBytes())
                         .putInt(number)
                         .putInt(sequence)
                         .putLong(sentNanos[sequence % WINDOW]);
@@ -53,7 +51,8 @@ final class Device extends Link {
         }
         write(
                 new Publish(
-                        Message.of(topic, payload.array()),
+                        Message.of(
+                                Topic.of(clients.topic().apply(number, sequence)), payload.array()),
                         QoS.AT_LEAST_ONCE,
                         false,
                         dup,

@@ -12,6 +12,8 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
 import io.carillon.testing.HarnessException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -24,22 +26,21 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A non-blocking MQTT 5.0 client with a persistent session. It enforces its keep-alive and
- * reconnects.
- */
+/** A non-blocking MQTT 5.0 client. It enforces its keep-alive and reconnects. */
 abstract class Link {
     private static final int KEEP_ALIVE_SECONDS = 30;
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(KEEP_ALIVE_SECONDS);
     private static final DecoderLimits LIMITS =
             new DecoderLimits(65_535, 65_535, 256, 256, 8, 8, 8, false);
 
-    private final String id;
+    final String id;
+    private final Clients.Login login;
     private final PacketEncoder encoder =
             new PacketEncoder(MqttVersion.V5, InstantSource.system(), Side.CLIENT);
     private final ByteBuf in = Unpooled.buffer();
@@ -54,8 +55,9 @@ abstract class Link {
     boolean connected;
     int disconnects;
 
-    Link(String id, int node) {
-        this.id = id;
+    Link(Clients.Login login, String name, int node) {
+        this.login = login;
+        this.id = login.prefix() + name;
         this.node = node;
     }
 
@@ -88,12 +90,14 @@ abstract class Link {
                     new Connect(
                             MqttVersion.V5,
                             id,
-                            false,
+                            login.expirySeconds() == 0,
                             KEEP_ALIVE_SECONDS,
                             null,
-                            null,
-                            null,
-                            ConnectProperties.expiringAfter(86_400)));
+                            login.user(),
+                            login.password() == null
+                                    ? null
+                                    : login.password().getBytes(StandardCharsets.UTF_8),
+                            ConnectProperties.expiringAfter(login.expirySeconds())));
         } catch (IOException e) {
             close();
         }
@@ -143,6 +147,20 @@ abstract class Link {
                         awaiting = false;
                         accepted(connack.sessionPresent());
                     }
+                    case Connack connack
+                            when connack.reason() == ReasonCode.NOT_AUTHORIZED
+                                    || connack.reason() == ReasonCode.BAD_USER_NAME_OR_PASSWORD ->
+                            throw new HarnessException(
+                                    "the broker rejected the login of "
+                                            + id
+                                            + ": "
+                                            + connack.reason());
+                    case Suback suback when suback.reasons().getFirst().isError() ->
+                            throw new HarnessException(
+                                    "the broker rejected the subscription of "
+                                            + id
+                                            + ": "
+                                            + suback);
                     case Pingresp _ -> awaiting = false;
                     default -> received(packet);
                 }

@@ -3,16 +3,16 @@ package io.carillon.incident;
 import org.HdrHistogram.Histogram;
 
 /** What the clients have observed. The histograms are in microseconds. */
-final class Tally {
-    final Histogram acknowledgement = new Histogram(2);
+public final class Tally {
+    public final Histogram acknowledgement = new Histogram(2);
     final Histogram lag = new Histogram(2);
     long sent;
     long acknowledged;
-    long failed;
-    long delivered;
-    long reordered;
+    public long failed;
+    public long delivered;
+    public long reordered;
 
-    static double p99Millis(Histogram micros) {
+    public static double p99Millis(Histogram micros) {
         return micros.getValueAtPercentile(99) / 1_000.0;
     }
 }

@@ -12,17 +12,20 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Runs devices and backends on the calling thread. */
-final class Traffic implements AutoCloseable {
+public final class Traffic implements AutoCloseable {
     private static final int CONNECTING_MAX = 200;
     private static final int BURST = 32;
     private static final long TICK_NANOS = 100_000_000;
     private static final long STALL_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    final Tally tally = new Tally();
+    public final Tally tally = new Tally();
     private final List<InetSocketAddress> nodes;
     private final Selector selector;
 
@@ -35,18 +38,37 @@ final class Traffic implements AutoCloseable {
     private final List<Device> devices = new ArrayList<>();
     private final List<Backend> backends = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
+    private final List<Cycler> cyclers = new ArrayList<>();
+    private final Queue<byte[]> forwarded = new ConcurrentLinkedQueue<>();
+    private final int firstDevice;
+    private final Consumer<byte[]> foreign;
     private int nextDevice;
 
-    /** Returns once all are connected and subscribed. */
     Traffic(Nodes cluster, int deviceCount, int backendCount, int payloadBytes) throws IOException {
-        nodes = cluster.nodes().stream().map(ClusterNode::mqtt).toList();
+        this(
+                cluster.nodes().stream().map(ClusterNode::mqtt).toList(),
+                Clients.reporting(deviceCount, backendCount, payloadBytes),
+                _ -> {});
+    }
+
+    /**
+     * Returns once all are connected and subscribed.
+     *
+     * @param foreign gets the payloads from other generators' devices, which begin with the
+     *     device's number
+     */
+    public Traffic(List<InetSocketAddress> nodes, Clients clients, Consumer<byte[]> foreign)
+            throws IOException {
+        this.nodes = nodes;
+        this.firstDevice = clients.firstDevice();
+        this.foreign = foreign;
         selector = Selector.open();
         backendSelector = Selector.open();
-        for (int i = 0; i < deviceCount; i++) {
-            devices.add(new Device(i, i % backendCount, payloadBytes, tally));
+        for (int i = 0; i < clients.devices(); i++) {
+            devices.add(new Device(clients, firstDevice + i, tally));
         }
-        for (int i = 0; i < backendCount; i++) {
-            backends.add(new Backend(i, devices));
+        for (int i = 0; i < clients.backends(); i++) {
+            backends.add(new Backend(clients, i, this::arrived));
         }
         links.addAll(backends);
         links.addAll(devices);
@@ -55,6 +77,25 @@ final class Traffic implements AutoCloseable {
                 () ->
                         links.stream().allMatch(each -> each.connected)
                                 && backends.stream().allMatch(each -> each.subscribed));
+        for (int i = 0; i < clients.cyclers(); i++) {
+            cyclers.add(new Cycler(clients, i, tally));
+        }
+        links.addAll(cyclers);
+    }
+
+    /** A consumer elsewhere has received the message of one of these devices. Any thread. */
+    public void arrivedElsewhere(byte[] payload) {
+        forwarded.add(payload);
+    }
+
+    private void arrived(byte[] bytes) {
+        ByteBuffer payload = ByteBuffer.wrap(bytes);
+        int device = payload.getInt() - firstDevice;
+        if (device >= 0 && device < devices.size()) {
+            devices.get(device).arrived(payload.getInt(), payload.getLong());
+        } else {
+            foreign.accept(bytes);
+        }
     }
 
     void backendsOnline(boolean online) {
@@ -62,7 +103,7 @@ final class Traffic implements AutoCloseable {
     }
 
     /** Returns the deliveries per second. */
-    double runFor(double rate, int seconds) throws IOException {
+    public double runFor(double rate, int seconds) throws IOException {
         long before = tally.delivered;
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         double took = run(rate, () -> System.nanoTime() >= end);
@@ -73,7 +114,7 @@ final class Traffic implements AutoCloseable {
      * Offers that many messages per second, with fresh histograms. Returns the seconds that it
      * took.
      */
-    double run(double rate, BooleanSupplier done) throws IOException {
+    public double run(double rate, BooleanSupplier done) throws IOException {
         tally.acknowledgement.reset();
         tally.lag.reset();
         long begin = System.nanoTime();
@@ -93,7 +134,10 @@ final class Traffic implements AutoCloseable {
             }
             for (long tick = System.nanoTime(); System.nanoTime() - tick < TICK_NANOS; ) {
                 long due = (long) (rate * (System.nanoTime() - begin) / 1e9);
-                offered += publish(due - offered);
+                offered += cyclers.isEmpty() ? publish(due - offered) : cycle(due - offered);
+                while (!forwarded.isEmpty()) {
+                    arrived(forwarded.remove());
+                }
                 int ready =
                         backendSelector.selectNow(this::serve)
                                 + selector.selectNow(this::serveDevice);
@@ -128,6 +172,15 @@ final class Traffic implements AutoCloseable {
         return count * each;
     }
 
+    private long cycle(long owed) {
+        long count = Math.min(BURST, owed);
+        for (int i = 0; i < count; i++) {
+            cyclers.get(nextDevice).begin(selector, nodes);
+            nextDevice = (nextDevice + 1) % cyclers.size();
+        }
+        return count;
+    }
+
     private void serve(SelectionKey key) {
         ((Link) key.attachment()).ready((SocketChannel) key.channel(), scratch);
     }
@@ -146,13 +199,15 @@ final class Traffic implements AutoCloseable {
     /**
      * Stops publishing, and waits for all acknowledged messages. Returns the seconds that it took.
      */
-    double settle() throws IOException {
-        return run(
-                0,
-                () ->
-                        tally.acknowledged + tally.failed == tally.sent
-                                && tally.delivered >= tally.acknowledged
-                                && missing() == 0);
+    public double settle() throws IOException {
+        return run(0, this::isSettled);
+    }
+
+    /** Whether every message has its response, and every acknowledged one has arrived. */
+    public boolean isSettled() {
+        return tally.acknowledged + tally.failed == tally.sent
+                && tally.delivered >= tally.acknowledged
+                && missing() == 0;
     }
 
     private long missing() {

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The CPU time and memory that processes have used so far, read from {@code /proc}.
@@ -43,6 +46,23 @@ public record ProcessUsage(long cpuMicros, long residentBytes) {
         } catch (NoSuchFileException e) {
             throw new IOException("no process " + pid + " (--broker-pid): did the broker stop?", e);
         }
+    }
+
+    /** The CPU microseconds of each thread of a process, by "ID (NAME)". */
+    public static Map<String, Long> threads(long pid) throws IOException {
+        Map<String, Long> micros = new HashMap<>();
+        try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            for (Path task : tasks.toList()) {
+                try {
+                    String stat = Files.readString(task.resolve("stat"));
+                    micros.put(
+                            stat.substring(0, stat.lastIndexOf(')') + 1),
+                            parse(stat, "").cpuMicros());
+                } catch (IOException _) { // The thread has exited.
+                }
+            }
+        }
+        return micros;
     }
 
     static ProcessUsage parse(String stat, String status) {

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads a node's readiness and metrics. */
-record HttpStatus(String hostAndPort) {
+public record HttpStatus(String hostAndPort) {
     private static final Pattern SEPARATOR = Pattern.compile("[{,}]");
 
     /** The status is 0 if the node did not respond. */
-    record Response(int status, String body) {
+    public record Response(int status, String body) {
         /** The series with that prefix, by name and labels. */
         Map<String, Double> series(String prefix) {
             Map<String, Double> series = new HashMap<>();
@@ -30,7 +30,7 @@ record HttpStatus(String hostAndPort) {
         }
 
         /** The sum of the series that have the selector's name and all of its labels. */
-        Optional<Double> sum(String selector) {
+        public Optional<Double> sum(String selector) {
             List<String> wanted = List.of(SEPARATOR.split(selector));
             return series(wanted.getFirst()).entrySet().stream()
                     .filter(each -> List.of(SEPARATOR.split(each.getKey())).containsAll(wanted))
@@ -39,7 +39,7 @@ record HttpStatus(String hostAndPort) {
         }
     }
 
-    Response get(String path, int timeoutMillis) {
+    public Response get(String path, int timeoutMillis) {
         try {
             URI uri = URI.create("http://" + hostAndPort + path);
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
