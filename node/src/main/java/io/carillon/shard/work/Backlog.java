@@ -2,15 +2,17 @@ package io.carillon.shard.work;
 
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The waiting jobs in memory, arranged so that each worker's next one is found without a scan. */
 sealed interface Backlog permits SharedBacklog, StickyBacklog {
-    static Backlog of(Strategy strategy) {
+    /** {@code onDrained} gets each sticky key that has no more waiting jobs here. */
+    static Backlog of(Strategy strategy, Consumer<String> onDrained) {
         return switch (strategy) {
             case ROUND_ROBIN, LEAST_LOADED -> new SharedBacklog();
-            case STICKY_TOPIC -> new StickyBacklog(job -> job.topic);
-            case STICKY_PUBLISHER -> new StickyBacklog(job -> job.publisher);
+            case STICKY_TOPIC -> new StickyBacklog(job -> job.topic, onDrained);
+            case STICKY_PUBLISHER -> new StickyBacklog(job -> job.publisher, onDrained);
         };
     }
 

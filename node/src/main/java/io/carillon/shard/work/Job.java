@@ -23,6 +23,14 @@ final class Job {
         REMOVED
     }
 
+    /** How a job that may have crashed its workers is delivered. */
+    enum Isolation {
+        NONE,
+        /** Among healthy jobs, but not with another such job. */
+        FROM_SUSPECTS,
+        ALONE
+    }
+
     final long seq;
     final int bytes;
     final String topic;
@@ -34,6 +42,8 @@ final class Job {
 
     State state = State.READY;
     JobFailures failures = JobFailures.NONE;
+    Isolation isolation = Isolation.NONE;
+    boolean wasAssigned;
 
     /** The stored message, while {@link JobStore} caches it. */
     @Nullable Message cached;

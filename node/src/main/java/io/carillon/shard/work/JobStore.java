@@ -92,13 +92,11 @@ final class JobStore {
         readSeq = page.getLast().seq() + 1;
         List<Job> jobs = new ArrayList<>(page.size());
         for (Queued entry : page) {
-            Job job = new Job(entry);
-            job.failures = Objects.requireNonNullElse(stored.remove(job.seq), JobFailures.NONE);
-            if (cachedBytes < Math.min(CACHE_BYTES_MAX, shard.settings().memoryBytesMax())) {
-                job.cached = entry.message();
-                cachedBytes += job.bytes;
-            }
-            jobs.add(job);
+            jobs.add(
+                    toJob(
+                            entry,
+                            Objects.requireNonNullElse(
+                                    stored.remove(entry.seq()), JobFailures.NONE)));
         }
         while (!stored.isEmpty() && stored.firstKey() < readSeq) { // purged or expired while unread
             failures.delete(stored.firstKey());
@@ -125,20 +123,42 @@ final class JobStore {
 
     /** The stored message of a job that is not purged. It leaves the cache. */
     Message load(Job job) {
-        Message message = job.cached == null ? findInLastChunk(job) : job.cached;
+        Message message = job.cached;
         uncache(job);
-        if (message == null) {
-            lastChunk = outbox().peek(job.seq, PAGE_ENTRIES, 1);
-            message = findInLastChunk(job);
+        if (message == null && find(job.seq) instanceof Queued entry) {
+            message = entry.message();
         }
-
         return Objects.requireNonNull(message, "a job is missing from its queue");
     }
 
-    private @Nullable Message findInLastChunk(Job job) {
+    /** Reads a job again; null if it has expired or was purged. */
+    @Nullable Job reload(long seq, JobFailures known) {
+        Queued entry = seq < outbox().oldestSeq() ? null : find(seq);
+        if (entry == null && known.count() > 0) {
+            failures.delete(seq);
+        }
+        return entry == null ? null : toJob(entry, known);
+    }
+
+    private Job toJob(Queued entry, JobFailures known) {
+        Job job = new Job(entry);
+        job.failures = known;
+        if (cachedBytes < Math.min(CACHE_BYTES_MAX, shard.settings().memoryBytesMax())) {
+            job.cached = entry.message();
+            cachedBytes += job.bytes;
+        }
+        return job;
+    }
+
+    private @Nullable Queued find(long seq) {
+        if (lastChunk.isEmpty()
+                || seq < lastChunk.getFirst().seq()
+                || seq > lastChunk.getLast().seq()) {
+            lastChunk = outbox().peek(seq, PAGE_ENTRIES, 1);
+        }
         for (Queued entry : lastChunk) {
-            if (entry.seq() == job.seq) {
-                return entry.message();
+            if (entry.seq() == seq) {
+                return entry;
             }
         }
         return null;
@@ -172,8 +192,8 @@ final class JobStore {
     }
 
     /** Tells the queue where it begins now. */
-    void trim(@Nullable Job oldest) {
-        outbox().removedBelow(oldest == null ? readSeq : Math.min(readSeq, oldest.seq));
+    void trim(long oldestSeq) {
+        outbox().removedBelow(Math.min(readSeq, oldestSeq));
         lastChunk = List.of();
     }
 
@@ -187,6 +207,7 @@ final class JobStore {
     /** False if the message was already read. */
     boolean withdrawUnread(long seq) {
         tail.dropBelow(seq + 1);
+        lastChunk = List.of();
         return seq >= readSeq;
     }
 

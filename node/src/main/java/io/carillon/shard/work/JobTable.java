@@ -1,5 +1,6 @@
 package io.carillon.shard.work;
 
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.JobFailures;
@@ -7,6 +8,7 @@ import io.carillon.session.QueueExit;
 import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.work.Job.State;
+import io.carillon.storage.StorageException;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +24,7 @@ final class JobTable {
 
     private static final long HEAP_BYTES_MIN = 512 * 1024;
     private static final long MOVE_BYTES_MAX = 4L << 20;
+    private static final int RELOADS_MAX = 256;
 
     private final ShardContext shard;
     private final JobStore store;
@@ -35,7 +38,9 @@ final class JobTable {
                     Comparator.<Job>comparingLong(job -> job.failures.retryAtMillis())
                             .thenComparingLong(job -> job.seq));
     private final LinkedHashSet<Job> dead = new LinkedHashSet<>();
+    private final SpilledJobs spilled = new SpilledJobs();
     private Backlog backlog;
+    private WorkQueueConfig config;
     private long heapBytes;
     private long nextExpiryMillis = Message.NEVER;
     private long timerMillis;
@@ -44,20 +49,28 @@ final class JobTable {
     private @Nullable Job parked;
 
     private boolean mayBeStuck;
+    private boolean maySpill = true;
 
-    JobTable(ShardContext shard, JobStore store, Strategy strategy, Runnable wake) {
+    JobTable(ShardContext shard, JobStore store, WorkQueueConfig config, Runnable wake) {
         this.shard = shard;
         this.store = store;
         this.wake = wake;
-        this.backlog = Backlog.of(strategy);
+        this.config = config;
+        this.backlog = Backlog.of(config.strategy(), spilled::drained);
     }
 
     Backlog backlog() {
         return backlog;
     }
 
-    void changeStrategy(Strategy strategy, List<Worker> workers) {
-        backlog = Backlog.of(strategy);
+    void configure(WorkQueueConfig next, List<Worker> workers) {
+        Strategy before = config.strategy();
+        config = next;
+        if (next.strategy() == before) {
+            return;
+        }
+        rewind();
+        backlog = Backlog.of(next.strategy(), spilled::drained);
         workers.forEach(worker -> worker.jobs().forEach(job -> backlog.assigned(job, worker)));
         jobs.values().stream().filter(Job::isWaiting).forEach(backlog::add);
     }
@@ -72,9 +85,62 @@ final class JobTable {
         return parked != null && (oldest == null || parked.seq < oldest.seq) ? parked : oldest;
     }
 
+    /** No job that was read is below this position. */
+    long oldestSeq() {
+        Job oldest = oldestStored();
+        return Math.min(spilled.oldestSeq(), oldest == null ? Long.MAX_VALUE : oldest.seq);
+    }
+
+    private long heapBytesMax() {
+        return Math.clamp(shard.settings().memoryBytesMax(), HEAP_BYTES_MIN, HEAP_BYTES_MAX);
+    }
+
     private boolean isFull() {
-        return heapBytes
-                >= Math.clamp(shard.settings().memoryBytesMax(), HEAP_BYTES_MIN, HEAP_BYTES_MAX);
+        return heapBytes >= heapBytesMax();
+    }
+
+    /** Makes room for the jobs of other keys. */
+    private void spill() {
+        if (maySpill && backlog instanceof StickyBacklog sticky) {
+            long before = heapBytes;
+            for (List<Job> tail : sticky.tails()) {
+                String key = sticky.keyOf(tail.getFirst());
+                if (!spilled.contains(key)) {
+                    tail.forEach(job -> spilled.add(key, job));
+                    tail.forEach(this::unload);
+                }
+            }
+            maySpill = heapBytes < before - before / 8; // otherwise not before the next sweep
+        }
+    }
+
+    /**
+     * Loads the next spilled job of each key that has run out. Dead letters that cannot leave must
+     * not accumulate that way.
+     */
+    void reload() {
+        for (int i = 0; heapBytes < 2 * heapBytesMax(); i++) {
+            if (i == RELOADS_MAX) {
+                wake.run();
+                return;
+            }
+            SpilledJobs.Entry next = spilled.poll();
+            if (next == null) {
+                return;
+            }
+            Job job;
+            try {
+                job = store.reload(next.seq(), next.failures());
+            } catch (StorageException e) {
+                rewindTo(next.seq());
+                throw e;
+            }
+            if (job == null) {
+                spilled.drained(next.key());
+            } else {
+                add(job);
+            }
+        }
     }
 
     /** Makes room for later jobs. Newest first, so that no job moves up in its key's order. */
@@ -95,12 +161,25 @@ final class JobTable {
     /** Reads the parked jobs again, because a worker may now take them. */
     void unpark() {
         if (parked != null) {
-            jobs.tailMap(parked.seq, true).descendingMap().values().stream()
+            rewind();
+        }
+    }
+
+    private void rewind() {
+        rewindTo(Long.MAX_VALUE);
+    }
+
+    /** Reads again from that position, or from an earlier parked or spilled job. */
+    private void rewindTo(long seq) {
+        long from = Math.min(Math.min(seq, spilled.oldestSeq()), parked == null ? seq : parked.seq);
+        spilled.clear();
+        parked = null;
+        if (from != Long.MAX_VALUE) {
+            jobs.tailMap(from, true).descendingMap().values().stream()
                     .filter(job -> job.state == State.READY)
                     .toList()
                     .forEach(this::unload);
-            store.rewind(parked.seq);
-            parked = null;
+            store.rewind(from);
         }
     }
 
@@ -116,26 +195,40 @@ final class JobTable {
         if (isFull()) {
             parkStuck();
         }
-        if (isFull()) {
+        if (isFull() && !spilled.isFull()) {
+            spill();
+        }
+        if (isFull() || spilled.isFull()) {
             return false;
         }
         List<Job> page = store.readNext();
         for (Job job : page) {
-            if (jobs.putIfAbsent(job.seq, job) != null) {
+            if (jobs.containsKey(job.seq)) {
                 store.uncache(job); // read again after a rewind
-                continue;
-            }
-            heapBytes += job.heapBytes();
-            if (job.failures.deadReason() != null) {
-                markDead(job);
-            } else if (job.failures.retryAtMillis() > 0) {
-                enqueue(job, State.DELAYED);
-                delayed.add(job);
+            } else if (backlog instanceof StickyBacklog sticky
+                    && spilled.contains(sticky.keyOf(job))
+                    && job.failures.deadReason() == null) {
+                spilled.add(sticky.keyOf(job), job);
+                store.uncache(job);
             } else {
-                enqueue(job, State.READY);
+                add(job);
             }
         }
         return !page.isEmpty();
+    }
+
+    private void add(Job job) {
+        jobs.put(job.seq, job);
+        heapBytes += job.heapBytes();
+        job.isolation = RetryPolicy.isolation(job.failures, config.deliveriesMax());
+        if (job.failures.deadReason() != null) {
+            markDead(job);
+        } else if (job.failures.retryAtMillis() > 0) {
+            enqueue(job, State.DELAYED);
+            delayed.add(job);
+        } else {
+            enqueue(job, State.READY);
+        }
     }
 
     private void enqueue(Job job, State state) {
@@ -151,6 +244,7 @@ final class JobTable {
 
     void assign(Job job, Worker worker) {
         job.state = State.IN_FLIGHT;
+        job.wasAssigned = true;
         heapBytes -= job.heapBytes();
         backlog.assigned(job, worker);
     }
@@ -176,6 +270,7 @@ final class JobTable {
     /** Takes back a failed job. No worker sees its new delivery count before that is committed. */
     void fail(Job job, JobFailures failures) {
         store.save(job, failures);
+        job.isolation = RetryPolicy.isolation(failures, config.deliveriesMax());
         if (failures.deadReason() != null) {
             markDead(job);
         } else {
@@ -231,7 +326,7 @@ final class JobTable {
 
     int skip(int max) {
         int skipped = 0;
-        unpark();
+        rewind();
         sweep();
         do {
             for (Job job :
@@ -256,12 +351,13 @@ final class JobTable {
             return false;
         }
         boolean isParked = parked != null && seq >= parked.seq;
-        return store.withdrawUnread(seq) || isParked;
+        return store.withdrawUnread(seq) || isParked || !spilled.isEmpty();
     }
 
     /** Drops the expired and purged jobs that no worker has. */
     void sweep() {
         mayBeStuck = true; // a worker may have left
+        maySpill = true;
         if (parked != null && store.size().messages() <= jobs.size()) {
             unpark();
         }

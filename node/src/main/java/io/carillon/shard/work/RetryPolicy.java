@@ -11,6 +11,19 @@ record RetryPolicy(WorkQueueConfig config, long nowMillis, boolean otherWorkers)
     /** Otherwise workers that are killed together use up a good job's deliveries, one each. */
     private static final long REPEATED_CRASH_PAUSE_MILLIS = 500;
 
+    /**
+     * Isolation idles a worker's window, and most lost workers were not stopped by a job. So it
+     * increases with each failure.
+     */
+    static Job.Isolation isolation(JobFailures failures, int deliveriesMax) {
+        if (!failures.suspect() || (failures.count() == 1 && deliveriesMax > 2)) {
+            return Job.Isolation.NONE;
+        }
+        return failures.count() == 2 && deliveriesMax > 3
+                ? Job.Isolation.FROM_SUSPECTS
+                : Job.Isolation.ALONE;
+    }
+
     /** No other worker may get it [MQTT-4.8.2-6]. */
     static JobFailures rejected(Job job, String reason) {
         return new JobFailures(job.failures.count() + 1, 0, false, reason);

@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A backlog in which any worker may take any job: suspects first, then the oldest. */
 final class SharedBacklog implements Backlog {
+    /** While healthy jobs wait, one in so many workers takes isolated ones. */
+    private static final int WORKERS_PER_ISOLATED = 3;
+
     private final Line ordinary = new Line();
     private final Line suspects = new Line();
+    private final Line isolated = new Line();
 
-    /** Workers that finish their jobs in order to take a suspect; at most one per suspect. */
+    /** Workers that finish their jobs in order to take an isolated one. */
     private final Set<Worker> reserved = new LinkedHashSet<>();
 
     private List<Worker> workers = List.of();
@@ -49,24 +53,36 @@ final class SharedBacklog implements Backlog {
     @Override
     public void remove(Job job) {
         lineOf(job).jobs.remove(job.seq);
-        if (job.failures.suspect()) {
+        if (job.isolation == Job.Isolation.ALONE) {
             reserved.clear();
         }
     }
 
     private Line lineOf(Job job) {
-        return job.failures.suspect() ? suspects : ordinary;
+        return switch (job.isolation) {
+            case NONE -> ordinary;
+            case FROM_SUSPECTS -> suspects;
+            case ALONE -> isolated;
+        };
     }
 
     @Override
     public @Nullable Job next(Worker worker) {
-        Job suspect = suspects.first(worker);
-        if (suspect != null && reserved.size() < suspects.jobs.size()) {
+        Job suspect = worker.hasSuspect() ? null : suspects.first(worker);
+        Job other = suspect == null ? ordinary.first(worker) : suspect;
+        Job alone = isolated.first(worker);
+        if (alone != null && mayReserve()) {
             reserved.add(worker);
         }
-        return suspect != null && (worker.load() == 0 || reserved.contains(worker))
-                ? suspect
-                : ordinary.first(worker);
+        return alone != null && (reserved.contains(worker) || (other == null && worker.load() == 0))
+                ? alone
+                : other;
+    }
+
+    private boolean mayReserve() {
+        return reserved.size() < isolated.jobs.size()
+                && reserved.size() + workers.stream().filter(Worker::isIsolated).count()
+                        < Math.max(1, workers.size() / WORKERS_PER_ISOLATED);
     }
 
     @Override
@@ -88,5 +104,6 @@ final class SharedBacklog implements Backlog {
         reserved.clear();
         ordinary.cursors.clear();
         suspects.cursors.clear();
+        isolated.cursors.clear();
     }
 }

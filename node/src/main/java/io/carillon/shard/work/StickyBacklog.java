@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class StickyBacklog implements Backlog {
     private static final int LANE_BYTES = 224;
 
     private final Function<Job, String> keyOf;
+    private final Consumer<String> onDrained;
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
     private final Map<Worker, Share> shares = new LinkedHashMap<>();
     private int rememberedBytes;
@@ -65,6 +67,9 @@ final class StickyBacklog implements Backlog {
         /** The first job of each lane that it may take now. */
         final TreeMap<Long, Job> offers = new TreeMap<>();
 
+        /** The same for jobs that are kept from other suspects. */
+        final TreeMap<Long, Job> suspects = new TreeMap<>();
+
         int rememberedKeys;
 
         Share(Worker worker) {
@@ -72,8 +77,31 @@ final class StickyBacklog implements Backlog {
         }
     }
 
-    StickyBacklog(Function<Job, String> keyOf) {
+    StickyBacklog(Function<Job, String> keyOf, Consumer<String> onDrained) {
         this.keyOf = keyOf;
+        this.onDrained = onDrained;
+    }
+
+    String keyOf(Job job) {
+        return keyOf.apply(job);
+    }
+
+    /** For each key, the jobs at its end that no worker has had, without its first job. */
+    List<List<Job>> tails() {
+        return lanes.values().stream()
+                .filter(lane -> lane.waiting.size() > 1)
+                .map(
+                        lane ->
+                                lane.waiting.descendingMap().values().stream()
+                                        .limit(lane.waiting.size() - 1)
+                                        .takeWhile(
+                                                job ->
+                                                        !job.wasAssigned
+                                                                && job.failures.count() == 0)
+                                        .toList()
+                                        .reversed())
+                .filter(tail -> !tail.isEmpty())
+                .toList();
     }
 
     @Override
@@ -101,6 +129,9 @@ final class StickyBacklog implements Backlog {
     @Override
     public @Nullable Job next(Worker worker) {
         Share share = shares.get(worker);
+        if (share != null && !share.suspects.isEmpty() && !worker.hasSuspect()) {
+            return share.suspects.firstEntry().getValue();
+        }
         return share == null || share.offers.isEmpty()
                 ? null
                 : share.offers.firstEntry().getValue();
@@ -172,6 +203,7 @@ final class StickyBacklog implements Backlog {
         retractOffer(lane);
         setStuckAside(lane);
         if (lane.waiting.isEmpty()) {
+            onDrained.accept(lane.key);
             if (lane.isIdle() && !lane.remembered) {
                 lanes.remove(lane.key);
             }
@@ -185,7 +217,8 @@ final class StickyBacklog implements Backlog {
         if (owner != null
                 && first.state == Job.State.READY
                 && (lane.inFlight == 0 || owner.worker.equals(lane.holder))) {
-            owner.offers.put(first.seq, first);
+            (first.isolation == Job.Isolation.FROM_SUSPECTS ? owner.suspects : owner.offers)
+                    .put(first.seq, first);
             lane.offered = first.seq;
         }
     }
@@ -193,6 +226,7 @@ final class StickyBacklog implements Backlog {
     private static void retractOffer(Lane lane) {
         if (lane.owner != null) {
             lane.owner.offers.remove(lane.offered);
+            lane.owner.suspects.remove(lane.offered);
         }
         lane.offered = -1;
     }

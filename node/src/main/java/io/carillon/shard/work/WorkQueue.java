@@ -63,7 +63,7 @@ final class WorkQueue implements JobDispatcher {
         this.spec = spec;
         this.store = store;
         this.workers = new WorkerPool(spec.config());
-        this.jobs = new JobTable(shard, store, spec.config().strategy(), this::wake);
+        this.jobs = new JobTable(shard, store, spec.config(), this::wake);
     }
 
     WorkQueueSpec spec() {
@@ -73,11 +73,11 @@ final class WorkQueue implements JobDispatcher {
     /** Applies changed settings; workers keep what they have. */
     void configure(WorkQueueSpec next) {
         if (next.config().strategy() != spec.config().strategy()) {
-            jobs.changeStrategy(next.config().strategy(), workers.all());
             balanced = null;
         }
         if (!next.equals(spec)) {
             spec = next;
+            jobs.configure(next.config(), workers.all());
             workers.configure(next.config());
             wake();
         }
@@ -282,6 +282,7 @@ final class WorkQueue implements JobDispatcher {
     private void assignWaiting() {
         long now = shard.clock().earliestMillis();
         while (burstBytes < BURST_BYTES) {
+            jobs.reload();
             Worker worker = workers.next(jobs.backlog());
             if (worker == null) {
                 return;
@@ -342,13 +343,14 @@ final class WorkQueue implements JobDispatcher {
                         "no acknowledgement within the ackTimeout of work queue " + spec.name());
             }
         }
+        workers.tick();
         workers.recallHeldJobs(shard.settings().memoryBytesMax());
         if (!workers.available().equals(balanced)) {
             balanced = null;
         }
         jobs.sweep();
         store.removeExpired();
-        store.trim(jobs.oldestStored());
+        store.trim(jobs.oldestSeq());
         wake();
     }
 

@@ -43,7 +43,9 @@ final class Worker {
     private long bytes;
     private long assignedBytes;
     private long sentBytes;
-    private boolean hasSuspect;
+    private boolean isolated;
+    private int suspects;
+    private long answered;
     private boolean draining;
     private boolean recalled;
     private long ageTicks;
@@ -73,11 +75,24 @@ final class Worker {
      * that started at the same time have joined.
      */
     boolean hasRoom(long fairShare) {
-        if (load() >= window || draining || hasSuspect || isBlocked()) {
+        if (load() >= window || draining || isolated || isBlocked()) {
             return false;
         }
         return bytes < WINDOW_BYTES
                 || (assignedBytes - sentBytes < WINDOW_BYTES && ageTicks > 1 && load() < fairShare);
+    }
+
+    boolean isIsolated() {
+        return isolated;
+    }
+
+    boolean hasSuspect() {
+        return suspects > 0;
+    }
+
+    /** A window that starts at one job, and grows with each answer. */
+    boolean fitsSlowStart() {
+        return load() <= answered;
     }
 
     boolean isRecalled() {
@@ -127,8 +142,9 @@ final class Worker {
         do {
             lastPacketId = lastPacketId % PACKET_IDS + 1;
         } while (inFlight.putIfAbsent(lastPacketId, assignment) != null);
-        hasSuspect = job.failures.suspect();
-        unsent.add(new Publish(message, QoS.AT_LEAST_ONCE, false, hasSuspect, lastPacketId));
+        isolated = job.isolation == Job.Isolation.ALONE;
+        suspects += job.isolation == Job.Isolation.NONE ? 0 : 1;
+        unsent.add(new Publish(message, QoS.AT_LEAST_ONCE, false, isolated, lastPacketId));
     }
 
     void flush() {
@@ -164,7 +180,9 @@ final class Worker {
         }
         held.remove(packetId);
         bytes -= assignment.job().bytes;
-        hasSuspect = false;
+        isolated = false;
+        suspects -= assignment.job().isolation == Job.Isolation.NONE ? 0 : 1;
+        answered++;
         return assignment.job();
     }
 

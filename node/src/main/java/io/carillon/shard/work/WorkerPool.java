@@ -18,6 +18,11 @@ final class WorkerPool {
     private long fairShare;
     private int turn;
 
+    /**
+     * Until it is 0, more workers are expected. The first must not take jobs of every sticky key.
+     */
+    private int startTicks;
+
     WorkerPool(WorkQueueConfig config) {
         this.config = config;
     }
@@ -42,6 +47,9 @@ final class WorkerPool {
     }
 
     void add(Worker worker) {
+        if (workers.isEmpty() && config.strategy().isSticky()) {
+            startTicks = 2;
+        }
         worker.limitWindow(config.inflightMax());
         byAttachment.put(worker.attachment, worker);
         workers.add(worker);
@@ -57,6 +65,15 @@ final class WorkerPool {
         fairShare = Math.ceilDiv(messages, Math.max(1, workers.size()));
     }
 
+    /** Called about once a second. */
+    void tick() {
+        startTicks = Math.max(0, startTicks - 1);
+    }
+
+    private boolean hasRoom(Worker worker) {
+        return worker.hasRoom(fairShare) && (startTicks == 0 || worker.fitsSlowStart());
+    }
+
     void flush() {
         workers.forEach(Worker::flush);
     }
@@ -69,9 +86,9 @@ final class WorkerPool {
         for (int i = 0; i < workers.size() && (best == null || compare); i++) {
             int index = (start + i) % workers.size();
             Worker worker = workers.get(index);
-            if (worker.hasRoom(fairShare) && (best == null || worker.load() < best.load())) {
+            if (hasRoom(worker) && (best == null || worker.load() < best.load())) {
                 Job job = backlog.next(worker);
-                if (job != null && (worker.load() == 0 || !job.failures.suspect())) {
+                if (job != null && (worker.load() == 0 || job.isolation != Job.Isolation.ALONE)) {
                     best = worker;
                     turn = index + 1;
                 }
@@ -83,7 +100,7 @@ final class WorkerPool {
     /** Whether a worker has room, and the backlog has nothing for it. */
     boolean isStarved(Backlog backlog) {
         for (Worker worker : workers) {
-            if (worker.hasRoom(fairShare) && backlog.next(worker) == null) {
+            if (hasRoom(worker) && backlog.next(worker) == null) {
                 return true;
             }
         }

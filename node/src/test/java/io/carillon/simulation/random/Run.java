@@ -24,6 +24,7 @@ import io.carillon.simulation.random.workload.Churn;
 import io.carillon.simulation.random.workload.CompetingStreams;
 import io.carillon.simulation.random.workload.DiskBudget;
 import io.carillon.simulation.random.workload.Fleet;
+import io.carillon.simulation.random.workload.JobFlow;
 import io.carillon.simulation.random.workload.Jobs;
 import io.carillon.simulation.random.workload.LimitedQueues;
 import io.carillon.simulation.random.workload.OwnFilters;
@@ -110,6 +111,9 @@ final class Run {
         add(Feature.SMALL_QUEUES, () -> LimitedQueues.dropping(run, clients));
         add(Feature.PROTECTED_QUEUES, () -> LimitedQueues.rejecting(run, clients));
         add(Feature.WORK_QUEUE, () -> new Jobs(run, clients));
+        if (JobFlow.fits(run.plan)) {
+            add(Feature.JOB_FLOW, () -> new JobFlow(run, clients));
+        }
         add(Feature.SINK, () -> new Sink(run));
         add(Feature.BRIDGE, () -> new Bridged(run, clients));
         add(Feature.STREAM, () -> new Streams(run, clients));

@@ -166,16 +166,6 @@ final class Bench {
         return IntStream.range(0, count).mapToObj(_ -> worker().taking(jobMillis)).toList();
     }
 
-    /**
-     * Makes the node read all SUBSCRIBEs in one turn. A worker that is alone for a moment fills its
-     * window with jobs of every sticky key, and the others must wait for those.
-     */
-    void subscribeTogether() {
-        workers.forEach(SimWorker::poll);
-        nodes.step(100);
-        nodes.machine(0).pause(5);
-    }
-
     /** Publishes to q, in turn from so many topics and publishers. */
     void publish(int count, int keys, int bytes) {
         for (int i = 0; i < count; i++) {

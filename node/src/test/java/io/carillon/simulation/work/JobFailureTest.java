@@ -215,6 +215,44 @@ class JobFailureTest {
         assertEquals(List.of(0), bench.deadLetters());
     }
 
+    /** Long topics make the backlog exceed what the dispatcher keeps in memory. */
+    @ParameterizedTest
+    @ValueSource(strings = {"wait", "restart", "expiry", "strategy"})
+    void postponedKeysWithLongBacklogsDelayOnlyThemselves(String event) {
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.inflight = 1;
+        bench.start(false);
+        for (int i = 0; i < 1_200; i++) {
+            bench.offer(
+                    "q/" + "x".repeat(4_000) + i % 2,
+                    4,
+                    event.equals("expiry") && i % 3 == 2 ? bench.now() + 10_000 : Message.NEVER);
+            bench.run(1);
+        }
+        bench.publish(10, 10, 4);
+        SimWorker worker = bench.worker();
+        worker.answer = id -> worker.received.size() <= 2 ? later(id, "20") : new Puback(id);
+        bench.run(1_000);
+        assertEquals(10, bench.finished.size());
+
+        if (event.equals("restart")) {
+            bench.run(1_500);
+            bench.failOver();
+        } else if (event.equals("strategy")) {
+            bench.strategy = Strategy.STICKY_PUBLISHER;
+            bench.declare();
+        }
+        bench.await(() -> bench.status().messages() == 0);
+        for (int key : List.of(0, 1)) {
+            assertEquals(
+                    IntStream.range(0, 1_200)
+                            .filter(i -> i % 2 == key && !(event.equals("expiry") && i % 3 == 2))
+                            .boxed()
+                            .toList(),
+                    bench.finished.stream().filter(i -> i < 1_200 && i % 2 == key).toList());
+        }
+    }
+
     @Test
     void theAckTimeoutSurvivesLeaderChanges() {
         bench.timeoutMillis = 5_000;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,7 +42,6 @@ class WorkerScalingTest {
         bench.start(false);
         bench.publish(count * (bytes > 1_000 ? 7 : 200), 20, bytes);
         List<SimWorker> workers = bench.workers(count, 100);
-        bench.subscribeTogether();
         bench.run(200);
         double busy = 0;
         for (int millis = 0; millis < 400; millis++) {
@@ -49,6 +49,48 @@ class WorkerScalingTest {
             busy += workers.stream().filter(each -> !each.open.isEmpty()).count();
         }
         return busy / 400;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ROUND_ROBIN, 1, 5",
+        "LEAST_LOADED, 4, 3",
+        "STICKY_TOPIC, 1, 5",
+        "STICKY_PUBLISHER, 4, 3"
+    })
+    void aLostWorkerCostsOnlyItsShare(Strategy strategy, int partitions, int deliveries) {
+        bench.strategy = strategy;
+        bench.partitions = partitions;
+        bench.deliveries = deliveries;
+        bench.stepMillis = 10;
+        bench.start(false);
+        bench.publish(3_000, 100, 4);
+        bench.workers(3, 2_000).forEach(each -> each.concurrent = true);
+        bench.run(5_000);
+        int before = finishedInTenSeconds();
+        bench.workers.getFirst().quit();
+        int after = finishedInTenSeconds();
+
+        assertTrue(before > 900 && after > before * 0.6, before + ", then " + after);
+    }
+
+    private int finishedInTenSeconds() {
+        int before = bench.finished.size();
+        bench.run(10_000);
+        return bench.finished.size() - before;
+    }
+
+    @Test
+    void theFirstWorkerLeavesStickyKeysToThoseThatFollow() {
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.start(false);
+        bench.publish(200, 8, 4);
+        bench.worker().taking(FOREVER);
+        bench.run(500);
+        bench.workers(3, FOREVER);
+        bench.run(100);
+
+        bench.workers.forEach(each -> assertEquals(1, each.open.size()));
     }
 
     @Test

@@ -355,7 +355,8 @@ public final class Client {
         }
     }
 
-    private void finish(Connection from, int packetId, Packet last) {
+    /** Also for a processor that acknowledges later. */
+    public void finish(Connection from, int packetId, Packet last) {
         from.unacknowledged.remove(packetId);
         from.send(last);
         Delivery delivery = session().byPacketId.get(packetId);

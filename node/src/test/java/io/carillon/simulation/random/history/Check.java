@@ -26,6 +26,8 @@ public enum Check {
     DISK_RECOVERY,
     /** A CONNECT whose client has given up does not take its session over. */
     ABANDONED_CONNECT,
+    /** A lost worker or a postponed key does not hold up other jobs. */
+    JOB_FLOW,
     /** A stream's reader is notified of each message that retention took from it. */
     STREAM_GAP(false);
 

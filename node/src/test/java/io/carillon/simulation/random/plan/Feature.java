@@ -16,6 +16,7 @@ public enum Feature {
     SMALL_QUEUES(30, 2),
     PROTECTED_QUEUES(30, 3),
     WORK_QUEUE(30, 2),
+    JOB_FLOW(30, 3),
     SINK(20, 2),
     /** The work queue and the sink have several partitions, and gain more. */
     PARTITIONS(50, 2),
