@@ -53,6 +53,7 @@ class ReconnectTest {
         final ClientCodec codec = new ClientCodec(MqttVersion.V5, bed.clock());
         final List<Packet> received = new ArrayList<>();
         final SimSocket socket;
+        boolean answered;
 
         Device(int node, Packet... packets) {
             socket = bed.machine(node).connect(this);
@@ -83,6 +84,11 @@ class ReconnectTest {
 
         @Override
         public void closed() {}
+
+        @Override
+        public void written(byte[] bytes) {
+            answered = true;
+        }
     }
 
     private void start(boolean clustered, int shards) {
@@ -296,6 +302,32 @@ class ReconnectTest {
 
         assertFalse(stale.socket.isOpenAtServer());
         assertEquals(List.of("will", "reading"), monitor.topics());
+    }
+
+    @Test
+    void anAttemptThatClosesJustBeforeItsConnackHasNoWill() {
+        start(false, 1);
+        for (int i = 0; i < 1_000; i++) {
+            Device attempt = new Device(0, connect("d" + i, false));
+            bed.step(i % 3);
+            attempt.socket.close();
+            Device next =
+                    new Device(
+                            0,
+                            new Connect(
+                                    MqttVersion.V5,
+                                    "d" + i,
+                                    true,
+                                    0,
+                                    null,
+                                    null,
+                                    null,
+                                    ConnectProperties.DEFAULT));
+            bed.step(200);
+            assertTrue(next.answered);
+            assertTrue(attempt.answered || monitor.topics().isEmpty(), "attempt " + i);
+            monitor.received.clear();
+        }
     }
 
     @Test

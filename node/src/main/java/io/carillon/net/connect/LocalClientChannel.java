@@ -42,10 +42,10 @@ final class LocalClientChannel implements ClientChannel {
                 .deliveryLoop()
                 .post(
                         () -> {
+                            connection.attached(attached); // may find that the client has gone
                             if (!connection.isClosed()) {
                                 connecting = null;
                             }
-                            connection.attached(attached);
                         });
     }
 
