@@ -360,6 +360,12 @@
         <artifactId>postgresql</artifactId>
         <version>42.7.15</version>
       </dependency>
+      <!-- Pools the connections of authentication sources. -->
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>7.0.2</version>
+      </dependency>
       <!-- The driver's annotations, which only the compiler reads. -->
       <dependency>
         <groupId>org.checkerframework</groupId>

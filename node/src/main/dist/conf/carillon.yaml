@@ -80,7 +80,7 @@ listeners:
       # If the load balancer terminates TLS, trust the client certificate's common name (CN) in its PROXY header
       #certificates: false
     #auth:
-      # The only login methods of this listener: certificate, jwt, password, webhook, introspection. Its allowAnonymous then defaults to false
+      # The only login methods of this listener: certificate, jwt, password, webhook, introspection, sources. Its allowAnonymous then defaults to false
       #methods: certificate, password # example
       # Overrides auth.allowAnonymous for this listener
       #allowAnonymous: false # example
@@ -114,6 +114,8 @@ auth:
   #clientIdPrefix: plant- # example
   # Who may take over a client ID's session: same-user or any. Any client may take over an anonymous session
   #takeover: same-user
+  # Login methods to try first. The others follow in the default order: jwt, password, webhook, the authSources by name, introspection
+  #order: password, jwt # example
   passwords:
     # Password file with USER:HASH lines, as written by carillonctl user or mosquitto_passwd; reloaded on change
     #file: mqtt-users # example
@@ -124,6 +126,8 @@ auth:
     #userName: cn
     # Client certificate field that the client ID must match: cn, dn, san-dns, san-email or san-uri; none allows any ID
     #clientId: none
+    # Client attributes by name, each from a certificate field: cn, o, ou, c, st, l, dc, uid, san-dns or san-email
+    #attributes: tenant=ou # example
   jwt:
     # The token issuer's public keys: a JWKS URL, a JWKS file or a PEM file
     #keys: https://login.example.org/keys # example
@@ -175,6 +179,8 @@ auth:
     #publishClaim: mqtt.publish # example
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
     #subscribeClaim: mqtt.subscribe # example
+    # Client attributes by name, each from a claim
+    #attributes: tenant=org.id # example
     introspection:
       # The broker's OAuth client ID; enables introspection (RFC 7662) of opaque tokens
       #clientId: carillon # example
@@ -269,6 +275,8 @@ issuers:
     #publishClaim: mqtt.publish # example
     # Like auth.jwt.subscribeClaim
     #subscribeClaim: mqtt.subscribe # example
+    # Like auth.jwt.attributes
+    #attributes: tenant=org.id # example
     #introspection:
       # Like auth.jwt.introspection.clientId
       #clientId: carillon # example
@@ -299,6 +307,99 @@ acl:
   #withholdTimeout: 3d
   # Deliver withheld messages from before feature level 4 after a grant, although their client may never have had the permission
   #deliverUnverified: false
+  # The authSources to ask first about a topic; the others follow by name. If file is listed, the ACL file's rules apply at that position; otherwise its deny rules override all sources
+  #order: file # example
+
+# Existing services and databases with users and rules, by name. Each has either http or postgres.
+authSources:
+  #accounts:
+    # Let the source allow topics that no local rule allows; stored deny rules always apply
+    #grantTopics: false
+    # Authorize only the clients that this source has authenticated
+    #ownClientsOnly: false
+    # Treat a denial as no opinion, so that the next source decides
+    #nextOnDeny: false
+    # Timeout of a request or query
+    #timeout: 3s
+    # Maximum concurrent requests of a node for logins, and as many for topics; further clients wait
+    #maxCalls: 64
+    # How long the result of a login is cached, or off
+    #loginCache: 1m
+    # How long a decision or rule is cached, or off; a connection may reuse it for another second
+    #aclCache: 1m
+    # Maximum entries in each of the two caches; each rule counts as one
+    #maxCacheEntries: 50000
+    #tls:
+      # Connect over TLS
+      #enabled: true # example; the default is false
+      # CA certificates (PEM) for verifying the source; defaults to the Java trust store
+      #ca: remote-ca.pem # example
+      # Client certificate chain (PEM) for mutual TLS (mTLS)
+      #certificate: source.pem # example
+      # Private key (PEM) of the client certificate
+      #privateKey: source.key # example
+      # Password of the private key, if it is encrypted
+      #privateKeyPassword: secret # example
+      # Verify that the source's certificate matches its configured host name
+      #verifyHost: true
+    #http:
+      # Response format: emqx, emqx4, go-auth-status, go-auth-json or go-auth-text
+      #response: emqx
+      # Allow http:// to another host, which exposes passwords and decisions to the network
+      #allowPlaintext: false
+      # File containing one header for all requests, such as Authorization: Bearer ...
+      #headerFile: accounts-header # example
+      #login:
+        # URL template of the request that authenticates a client
+        #url: https://accounts.example.org/login # example
+        # HTTP method: get, post or put
+        #method: post
+        # Header templates, by name
+        #headers: X-Client=${clientid} # example
+        # Body template: JSON if it begins with { or [, otherwise a form
+        #body: username=${username}&password=${password} # example
+      #superuser:
+        # URL template of the request that checks whether an authenticated client may use all topics
+        #url: https://accounts.example.org/superuser # example
+        # HTTP method: get, post or put
+        #method: post
+        # Header templates, by name
+        #headers: X-Client=${clientid} # example
+        # Body template: JSON if it begins with { or [, otherwise a form
+        #body: username=${username} # example
+      #acl:
+        # URL template of the request that authorizes a topic
+        #url: https://accounts.example.org/acl # example
+        # HTTP method: get, post or put
+        #method: post
+        # Header templates, by name
+        #headers: X-Client=${clientid} # example
+        # Body template: JSON if it begins with { or [, otherwise a form
+        #body: username=${username}&action=${action}&topic=${topic} # example
+  #database:
+    #postgres:
+      # Database URL; PostgreSQL JDBC driver options may follow a ?
+      #url: postgresql://carillon@localhost:5432/iot # example
+      # Database password; prefer an environment variable or passwordFile
+      #password: secret # example
+      # File containing the database password, read on every connect; overrides password
+      #passwordFile: database-password # example
+      # Maximum database connections of each node
+      #poolSize: 8
+      # Query for password_hash, and optionally salt, is_superuser, expire_at and attr_NAME
+      #loginQuery: SELECT password_hash FROM users WHERE name = ${username} # example
+      # Query that returns true or a positive number for a client that may use all topics
+      #superuserQuery: SELECT count(*) FROM admins WHERE name = ${username} # example
+      # Query for rules: permission, action, topic, and optionally qos and retain; or one column of allowed filters
+      #aclQuery: SELECT * FROM acl WHERE name = ${username} ORDER BY id # example
+      # Password hash: auto (one that names its algorithm, such as bcrypt), plain, md5, sha1, sha256, sha512, pbkdf2-sha1, pbkdf2-sha256 or pbkdf2-sha512
+      #hash: auto
+      # Where the salt column joins the password: prefix, suffix or none
+      #saltPosition: prefix
+      # Iterations of the pbkdf2 hashes
+      #iterations: 4096
+      # Whether the salt within mosquitto-go-auth's PBKDF2 hashes is in Base64
+      #base64Salt: true
 
 # MQTT limits and features. Limits apply per client unless stated otherwise.
 mqtt:

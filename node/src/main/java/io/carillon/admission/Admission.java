@@ -70,9 +70,12 @@ public record Admission(
         if (reserved != null) {
             return reserved;
         }
-        if (entry.requires(ACL)
-                && (publisher == null || !access.mayPublish(publisher, topic, qos, retain))) {
-            return Denial.BY_ACL;
+        if (entry.requires(ACL)) {
+            AccessDecision decision =
+                    publisher == null ? null : access.whyPublish(publisher, topic, qos, retain);
+            if (decision == null || !decision.allowed()) {
+                return decision != null && decision.isPending() ? Denial.PENDING : Denial.BY_ACL;
+            }
         }
         PublishCheck characters =
                 retain && message.payload().length == 0

@@ -9,6 +9,10 @@ public record Denial(PublishCheck check, String cause) {
                     PublishCheck.ACL,
                     "the ACL denies this message; carillonctl acl check names the rule");
 
+    /** Not a denial yet: the caller has to ask an external source, and check again. */
+    public static final Denial PENDING =
+            new Denial(PublishCheck.ACL, "an authorization source has not decided yet");
+
     public ReasonCode reasonCode() {
         return switch (check) {
             case SIZE, USER_PROPERTIES -> ReasonCode.PACKET_TOO_LARGE;

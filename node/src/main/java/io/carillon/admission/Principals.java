@@ -1,8 +1,12 @@
 package io.carillon.admission;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Account;
+import io.carillon.auth.ExternalRules;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Operation;
 import io.carillon.auth.Proof;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.StreamFilter;
@@ -14,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,8 @@ public final class Principals {
     private static final String CLAIMED_GROUP = FACT + "g";
     private static final String LISTENER = FACT + "l";
     private static final String ATTRIBUTE = FACT + "a";
+    private static final String EXTERNAL_GRANTS = FACT + "eg";
+    private static final String EXTERNAL_ORDERS_FILE = FACT + "ef";
     private static final String TOKEN_FILTERS = FACT + "t";
     private static final String TOKEN_TOO_LARGE = FACT + "x";
 
@@ -59,6 +66,19 @@ public final class Principals {
         @Override
         public boolean isPassword() {
             return password;
+        }
+    }
+
+    /** The sources authorized each message and subscription when they were accepted. */
+    private record PastDecisions(boolean grantsTopics, boolean ordersFile)
+            implements ExternalRules {
+        @Override
+        public AccessDecision decide(
+                Identity client, Operation operation, @Nullable AccessDecision file) {
+            Supplier<String> by = () -> "the authSources decide while the client is connected";
+            return grantsTopics
+                    ? AccessDecision.byRule(true, by)
+                    : AccessDecision.byDefault(true, by);
         }
     }
 
@@ -105,6 +125,16 @@ public final class Principals {
         client.grant()
                 .attributes()
                 .forEach((name, value) -> facts.add(ATTRIBUTE + name + "=" + value));
+        ExternalRules external = client.external();
+        if (external != null) {
+            facts.add(Principal.EXTERNAL);
+            if (external.grantsTopics()) {
+                facts.add(EXTERNAL_GRANTS);
+            }
+            if (external.ordersFile()) {
+                facts.add(EXTERNAL_ORDERS_FILE);
+            }
+        }
         if (client.proof().isPassword() && access.accounts().hasPassword(client)) {
             facts.add(PASSWORD);
         }
@@ -161,7 +191,13 @@ public final class Principals {
                 NO_ADDRESS,
                 listener,
                 new Grant(groups, null, readable, null, attributes),
-                new PastLogin(principal.userName() == null, facts.contains(PASSWORD)));
+                new PastLogin(principal.userName() == null, facts.contains(PASSWORD)),
+                Account.NONE,
+                facts.contains(Principal.EXTERNAL)
+                        ? new PastDecisions(
+                                facts.contains(EXTERNAL_GRANTS),
+                                facts.contains(EXTERNAL_ORDERS_FILE))
+                        : null);
     }
 
     private static List<TopicFilter> filters(String joined) {

@@ -10,6 +10,7 @@ import io.carillon.topic.TopicScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ public final class Access {
     private final ClientIdRule clientIds;
     private final AccountCheck accounts;
     private volatile BooleanSupplier streamsDeclared = () -> false;
+    private volatile BiFunction<Login, Identity, Identity> completion = (_, identity) -> identity;
 
     /**
      * Access by these parts.
@@ -147,13 +149,23 @@ public final class Access {
         streamsDeclared = declared;
     }
 
+    /** Sets what every login gains, whatever its method: attributes and external rules. */
+    public void completeLoginsWith(BiFunction<Login, Identity, Identity> function) {
+        completion = function;
+    }
+
+    public Identity complete(Login login, Identity identity) {
+        return completion.apply(login, identity);
+    }
+
     private boolean isStreamTopic(Topic topic) {
         return topic.isReserved()
                 && topic.name().startsWith(StreamFilter.PREFIX)
                 && streamsDeclared.getAsBoolean();
     }
 
-    private @Nullable StreamFilter asReplay(TopicFilter filter) {
+    /** Null unless the filter reads a stream. */
+    public @Nullable StreamFilter asReplay(TopicFilter filter) {
         StreamFilter stream = StreamFilter.of(filter);
         return stream != null && streamsDeclared.getAsBoolean() ? stream : null;
     }
@@ -257,7 +269,7 @@ public final class Access {
             return;
         }
         var _ =
-                accounts.attach(accepted.identity())
+                accounts.attach(complete(login, accepted.identity()))
                         .whenComplete(
                                 (identity, failure) -> {
                                     AuthResult.Refused refused =

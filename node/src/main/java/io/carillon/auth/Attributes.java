@@ -1,5 +1,6 @@
 package io.carillon.auth;
 
+import io.carillon.config.auth.AttributeMapping;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Named values about a client, which rules use as {@code ${attr.NAME}}. */
 public final class Attributes {
-    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+    public static final Pattern NAME = AttributeMapping.NAME;
 
     /** Sessions and retained messages store them. */
     private static final int LENGTH_MAX = 4_096;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate its client certificate, or null
  * @param grant the claims of its credentials
  * @param proof reports whether its credentials were revoked
+ * @param external null unless services or databases authorize it
  */
 public record Identity(
         String clientId,
@@ -24,8 +25,21 @@ public record Identity(
         String listener,
         Grant grant,
         Proof proof,
-        Account account) {
+        Account account,
+        @Nullable ExternalRules external) {
     private static final SocketAddress NOWHERE = new InetSocketAddress(0);
+
+    public Identity(
+            String clientId,
+            @Nullable String userName,
+            @Nullable X509Certificate certificate,
+            SocketAddress address,
+            String listener,
+            Grant grant,
+            Proof proof,
+            Account account) {
+        this(clientId, userName, certificate, address, listener, grant, proof, account, null);
+    }
 
     public Identity(
             String clientId,
@@ -107,16 +121,36 @@ public record Identity(
     }
 
     public Identity withClientId(String id) {
-        return new Identity(id, userName, certificate, address, listener, grant, proof, account);
+        return new Identity(
+                id, userName, certificate, address, listener, grant, proof, account, external);
     }
 
     public Identity withListener(String name) {
-        return new Identity(clientId, userName, certificate, address, name, grant, proof, account);
+        return new Identity(
+                clientId, userName, certificate, address, name, grant, proof, account, external);
     }
 
     public Identity withAccount(Account stored) {
         return new Identity(
-                clientId, userName, certificate, address, listener, grant, proof, stored);
+                clientId, userName, certificate, address, listener, grant, proof, stored, external);
+    }
+
+    public Identity withGrant(Grant other) {
+        return new Identity(
+                clientId,
+                userName,
+                certificate,
+                address,
+                listener,
+                other,
+                proof,
+                account,
+                external);
+    }
+
+    public Identity withExternal(@Nullable ExternalRules rules) {
+        return new Identity(
+                clientId, userName, certificate, address, listener, grant, proof, account, rules);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeKeys;
@@ -101,6 +102,7 @@ public record CarillonConfig(
                                     "auth",
                                     "Authentication.",
                                     AuthConfig.KEYS,
+                                    SourceKeys.AUTH_KEYS,
                                     PasswordConfig.KEYS,
                                     CertificateConfig.KEYS,
                                     JwtKeys.KEYS,
@@ -110,7 +112,9 @@ public record CarillonConfig(
                             Section.of(
                                     "acl",
                                     "Authorization: the access control list (ACL).",
-                                    AclKeys.KEYS),
+                                    AclKeys.KEYS,
+                                    SourceKeys.ACL_KEYS),
+                            SourceKeys.SECTION,
                             Section.of(
                                     "mqtt",
                                     "MQTT limits and features. Limits apply per client unless stated otherwise.",
@@ -425,7 +429,9 @@ public record CarillonConfig(
     private boolean isUnrestricted(ListenerConfig listener) {
         return !listener.bind().isLoopback()
                 && listener.access().aclFile().isEmpty()
-                && find(AclKeys.FILE).isEmpty();
+                && find(AclKeys.FILE).isEmpty()
+                && auth.sources().stream()
+                        .noneMatch(each -> each.authorizes() && !each.ownClientsOnly());
     }
 
     /** The thread that sends heartbeats also copies each message, in one piece. */

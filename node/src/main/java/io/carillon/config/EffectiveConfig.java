@@ -1,5 +1,7 @@
 package io.carillon.config;
 
+import io.carillon.config.auth.SourceConfig;
+import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
@@ -83,6 +85,13 @@ public final class EffectiveConfig {
         for (String bridge : config.bridges().keySet()) {
             for (Key<?> key : BridgeKeys.SECTION.keys()) {
                 entry(yaml, key, key.path(bridge));
+            }
+        }
+        for (SourceConfig source : config.auth().sources()) {
+            for (Key<?> key : SourceKeys.SECTION.keys()) {
+                if (SourceKeys.applies(key, source)) {
+                    entry(yaml, key, key.path(source.name()));
+                }
             }
         }
         for (SinkConfig sink : config.sinks().values()) {

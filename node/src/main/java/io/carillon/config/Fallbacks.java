@@ -5,6 +5,7 @@ import io.carillon.config.auth.IntrospectionConfig;
 import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ClientAuth;
@@ -102,6 +103,7 @@ final class Fallbacks {
     /** True if there is a way to prove who one is: then whoever does not may not connect. */
     private static boolean checksClients(Values values) {
         return CHECKS.stream().anyMatch(key -> values.isGiven(key.path()))
+                || SourceKeys.anyAuthenticates(values)
                 || !values.names(IssuerKeys.SECTION.name()).isEmpty()
                 || values.names("listeners").stream()
                         .anyMatch(name -> values.isGiven(ListenerAccess.PASSWORD_FILE.path(name)))

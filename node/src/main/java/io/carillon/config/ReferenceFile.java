@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import io.carillon.config.YamlWriter.Style;
 import io.carillon.config.auth.IssuerKeys;
+import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
@@ -74,6 +75,12 @@ final class ReferenceFile {
             if (name != null) {
                 for (Key<?> key : section.keys()) {
                     entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);
+                }
+            }
+            if (section.equals(SourceKeys.SECTION)) {
+                for (Key<?> key : section.keys()) {
+                    String source = key.path().contains(".postgres.") ? "database" : "accounts";
+                    entry(yaml, key, key.path(source), key.example(), Style.NAME_COMMENTED, true);
                 }
             }
             if (section.equals(SinkKeys.SECTION)) {

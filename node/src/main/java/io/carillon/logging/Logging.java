@@ -78,6 +78,8 @@ public final class Logging implements AutoCloseable {
         Level hazelcast = level.isGreaterOrEqual(Level.INFO) ? Level.WARN : Level.INFO;
         context.getLogger("com.hazelcast").setLevel(atLeast(hazelcast, level));
         context.getLogger("io.microraft").setLevel(Level.ERROR);
+        // An authentication source reports its own outage, once.
+        context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
         // A sink says once why its target does not answer; Kafka's clients would at each try.
         context.getLogger("org.apache.kafka")
                 .setLevel(level.isGreaterOrEqual(Level.INFO) ? Level.OFF : Level.WARN);

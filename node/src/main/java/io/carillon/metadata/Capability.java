@@ -66,6 +66,9 @@ public enum Capability {
     READ_SCOPES(FeatureLevel.V4),
     /** Streams that begin in any shard, and work queues and sinks that gain partitions. */
     SPREAD_PARTITIONS(FeatureLevel.V4),
+
+    /** Stored users have attributes. Older releases would take a rule's placeholder literally. */
+    CLIENT_ATTRIBUTES(FeatureLevel.V4),
     ;
 
     private final int level;

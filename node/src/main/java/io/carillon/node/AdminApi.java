@@ -46,6 +46,7 @@ import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.undo.BanResource;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.admin.user.AccessAdmin;
+import io.carillon.admin.user.AuthSourceAnswers;
 import io.carillon.admin.user.UserLogins;
 import io.carillon.admission.OfflineAccess;
 import io.carillon.api.access.ApiTokens;
@@ -386,6 +387,8 @@ record AdminApi(
         ImportReceipts receipts = new ImportReceipts(core.metadata(), shards);
         receipts.migrateWhenFinalized();
         new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
+        new AuthSourceAnswers(name(), core.access().sources(), core.access()::invalidateCaches)
+                .register(handlers);
         new UserPublishing(publishing, core.access().access(), core.access()::identityOf)
                 .register(handlers);
 

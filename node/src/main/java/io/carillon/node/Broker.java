@@ -33,6 +33,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.guard.HeapPressure;
 import io.carillon.node.guard.MemoryRelease;
 import io.carillon.node.guard.OverloadGuard;
+import io.carillon.node.telemetry.AuthSourceMetrics;
 import io.carillon.node.telemetry.BackupSpace;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.Canary;
@@ -206,6 +207,7 @@ public final class Broker implements AutoCloseable {
                                     deployment::logStats,
                                     loops::delays))
                     .show(List.of(LoginMetrics.table(core.access().logins())))
+                    .show(AuthSourceMetrics.tables(core.access().sources().byName()))
                     .show(ProviderMetrics.tables(core.access()::providerStatuses))
                     .show(List.of(BridgeMetrics.table(bridges::states)))
                     .show(List.of(SinkMetrics.table(sinks::statuses)))

@@ -18,24 +18,32 @@ import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.GrantedTopics;
 import io.carillon.auth.Identity;
 import io.carillon.auth.ListenerLogins;
+import io.carillon.auth.Login;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.TrustedUserNames;
 import io.carillon.auth.acl.AclException;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.acl.ListenerAcls;
+import io.carillon.auth.certificate.CertificateAttributes;
 import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
 import io.carillon.auth.certificate.FingerprintCheck;
 import io.carillon.auth.password.LoginCounts;
+import io.carillon.auth.source.SourceChain;
+import io.carillon.auth.source.SourceCheck;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
 import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
 import io.carillon.config.auth.LoginMethod;
 import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.auth.SourceConfig;
+import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
@@ -49,15 +57,19 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +89,8 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     private final IdentityProviders providers;
     private final BanCheck bans;
     private final Optional<CredentialCheck> webhook;
+    private final SourceChain sources;
+    private final FailedAttempts failures;
     private final ListenerAcls rules;
     private final Access access;
     private volatile long reviewedFiles;
@@ -97,7 +111,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         clock = environment.wallClock();
 
         long begin = environment.nanoTime();
-        FailedAttempts failures =
+        failures =
                 new FailedAttempts(
                         auth.failuresMax(),
                         new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
@@ -139,6 +153,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                                                 failures,
                                                 this::isRestrictedGroup)))
                         : Optional.empty();
+        sources = AuthSources.open(config, environment, passwords.pool(), parts);
         Map<String, ListenerLogins.Methods> byListener = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
             AuthConfig effective = listener.access().applyTo(auth);
@@ -203,6 +218,14 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                                 auth.clientId(),
                                 auth.certificate().clientId() != CertificateName.NONE),
                         stored);
+        CertificateAttributes certified =
+                new CertificateAttributes(
+                        config.find(CertificateConfig.ATTRIBUTES).orElse(Map.of()));
+        access.completeLoginsWith(
+                (login, client) -> {
+                    Login verified = withVerifiedNames(login);
+                    return sources.attach(verified, certified.addTo(client, verified));
+                });
         ScheduledFuture<?> ticks =
                 timer.scheduleWithFixedDelay(
                         this::tick, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -215,6 +238,21 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         return Features.authorizer(config, new GrantedTopics(acls));
     }
 
+    /** No CA vouches for the names in a certificate that is only bound by its fingerprint. */
+    private Login withVerifiedNames(Login login) {
+        ListenerConfig listener = config.listeners().get(login.listener());
+        return listener != null && listener.checksFingerprints()
+                ? new Login(
+                        login.clientId(),
+                        login.userName(),
+                        null,
+                        null,
+                        login.address(),
+                        login.localAddress(),
+                        login.listener())
+                : login;
+    }
+
     private void tick() {
         long reloads = rules.files().stream().mapToLong(AclFile::generation).sum();
         if (reloads != reviewedFiles) {
@@ -223,29 +261,75 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         }
 
         stored.tick();
+        sources.tick();
         providers.tick();
         passwords.globalFile().ifPresent(PasswordFileEdits::tick);
     }
 
-    /** The cheapest check comes first; introspection last, so that it sees no known password. */
+    /**
+     * By default the cheapest check comes first; introspection last, so that it sees no known
+     * password.
+     */
     private List<CredentialCheck> checks(ListenerAccess listener, boolean withPasswords) {
-        List<CredentialCheck> checks = new ArrayList<>();
-        providers.jwt(listener).ifPresent(checks::add);
-        Optional<CredentialCheck> opaque = providers.introspection(listener);
-        Optional<CredentialCheck> service =
-                webhook.filter(_ -> listener.offers(LoginMethod.WEBHOOK));
+        AuthConfig auth = listener.applyTo(config.auth());
+        // Each check is made from whether others follow it.
+        Map<String, Function<Boolean, CredentialCheck>> byName = new LinkedHashMap<>();
+        providers.jwt(listener).ifPresent(check -> byName.put("jwt", _ -> check));
         if (withPasswords && listener.checksPasswords()) {
-            boolean trustsUnknownNames =
-                    listener.trustUserName()
-                            && listener.applyTo(config.auth()).passwords().isEmpty();
-            checks.add(
-                    passwords.check(
-                            listener,
-                            opaque.isPresent() || service.isPresent() || trustsUnknownNames));
+            boolean trustsUnknownNames = listener.trustUserName() && auth.passwords().isEmpty();
+            byName.put(
+                    "password",
+                    more ->
+                            more && auth.sources().stream().anyMatch(SourceConfig::authenticates)
+                                    ? passwords.check(listener, true).withoutDecoy()
+                                    : passwords.check(listener, more || trustsUnknownNames));
         }
-        service.ifPresent(checks::add);
-        opaque.ifPresent(checks::add);
-        return checks;
+        webhook.filter(_ -> listener.offers(LoginMethod.WEBHOOK))
+                .ifPresent(check -> byName.put("webhook", _ -> check));
+        for (SourceConfig each : auth.sources()) {
+            if (each.authenticates()) {
+                byName.put(
+                        each.name(),
+                        more ->
+                                new SourceCheck(
+                                        sources.find(each.name()).orElseThrow(),
+                                        clock,
+                                        failures,
+                                        more,
+                                        auth.allowAnonymous() != AnonymousPolicy.FALSE));
+            }
+        }
+        providers
+                .introspection(listener)
+                .ifPresent(check -> byName.put("introspection", _ -> check));
+        List<String> order =
+                Stream.concat(
+                                config.find(SourceKeys.LOGIN_ORDER).orElse(List.of()).stream(),
+                                byName.keySet().stream())
+                        .filter(byName::containsKey)
+                        .distinct()
+                        .toList();
+        return order.stream()
+                .map(
+                        name ->
+                                Objects.requireNonNull(byName.get(name))
+                                        .apply(!name.equals(order.getLast())))
+                .toList();
+    }
+
+    public SourceChain sources() {
+        return sources;
+    }
+
+    /**
+     * Drops all cached answers of services and databases, and has connected clients checked again.
+     */
+    public void invalidateCaches() {
+        sources.invalidate();
+        if (webhook.orElse(null) instanceof WebhookCheck check) {
+            check.invalidate();
+        }
+        stored.requestReview();
     }
 
     private ListenerLogins.Methods methods(ListenerAccess listener, boolean byFingerprint) {
@@ -328,7 +412,10 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         access,
                         rules,
                         stored,
-                        webhook.isPresent() || !config.auth().issuers().isEmpty(),
+                        !sources.sources().isEmpty()
+                                || config.find(CertificateConfig.ATTRIBUTES).isPresent()
+                                || webhook.isPresent()
+                                || !config.auth().issuers().isEmpty(),
                         config.get(AclKeys.WITHHOLD_TIMEOUT),
                         config.get(AclKeys.DELIVER_UNVERIFIED)));
     }
@@ -354,6 +441,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     /** The identity providers and the webhook, by the label that the metrics use. */
     Map<String, ProviderStatus> providerStatuses() {
         Map<String, ProviderStatus> all = new HashMap<>(providers.statuses());
+        sources.sources().forEach(each -> all.put(each.config().path(), each.status()));
         if (webhook.orElse(null) instanceof WebhookCheck check) {
             all.put("webhook", check.status());
         }

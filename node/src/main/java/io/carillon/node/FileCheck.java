@@ -14,8 +14,10 @@ import io.carillon.certificate.CertificateChecks;
 import io.carillon.certificate.CertificateProblem;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.HttpSourceConfig;
 import io.carillon.config.auth.OidcConfig;
 import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.auth.SourceConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.listener.ListenerConfig;
@@ -108,6 +110,15 @@ public final class FileCheck {
                 "auth.http.headerFile",
                 config.auth().webhook().flatMap(WebhookConfig::headerFile),
                 WebhookCheck::header);
+        for (SourceConfig source : config.auth().sources()) {
+            parse(source.path() + ".tls", source.tls(), RemoteFiles::context);
+            parse(
+                    source.path(),
+                    source.backend().secretFile(),
+                    source.backend() instanceof HttpSourceConfig
+                            ? WebhookCheck::header
+                            : RemoteFiles::secret);
+        }
         for (ListenerConfig listener : config.listeners().values()) {
             String key = "listeners." + listener.name();
             parse(key + ".acl.file", listener.access().aclFile(), acl);

@@ -110,7 +110,7 @@ final class PasswordLogins {
     }
 
     /** With {@code othersFollow}, an unknown user is left to the next check. */
-    CredentialCheck check(ListenerAccess listener, boolean othersFollow) {
+    PasswordCheck check(ListenerAccess listener, boolean othersFollow) {
         return new PasswordCheck(source(listener), pool, failures, counts, othersFollow);
     }
 
@@ -125,5 +125,9 @@ final class PasswordLogins {
         return List.of(
                 new ScramAuthenticator("SHA-256", source(listener), failures, counts),
                 new ScramAuthenticator("SHA-512", source(listener), failures, counts));
+    }
+
+    HashPool pool() {
+        return pool;
     }
 }

@@ -75,8 +75,17 @@ final class SecretFiles {
                                                                 IntrospectionConfig
                                                                         ::clientSecretFile)))
                         .flatMap(Optional::stream);
+        Stream<Path> sources =
+                auth.sources().stream()
+                        .flatMap(
+                                each ->
+                                        Stream.of(
+                                                each.tls().flatMap(RemoteTlsConfig::privateKey),
+                                                each.backend().secretFile()))
+                        .flatMap(Optional::stream);
         return Stream.of(
                         listeners,
+                        sources,
                         passwords,
                         issuers,
                         others.flatMap(Optional::stream),

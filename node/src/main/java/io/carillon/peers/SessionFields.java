@@ -35,6 +35,8 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of {@link SessionMessage}s, with their kind in front. */
@@ -77,6 +79,9 @@ final class SessionFields {
     private static final int FINISHED = 1;
     private static final int GONE = 2;
 
+    /** Only in response to a principal that older releases never send. */
+    private static final int ATTACHED_WITH_FILTERS = 120;
+
     private static final int RETAIN = 4;
 
     /** Beside the QoS of a subscription: an offset follows. From feature level 3 on. */
@@ -97,8 +102,13 @@ final class SessionFields {
                 putIfPresent(out, reattach.address());
             }
             case Command(_, SessionCommand command) -> put(out, command, clock);
-            case Attached(_, long attachment, boolean present, boolean durable) ->
-                    out.putNumber(attachment).putFlag(present).putFlag(durable);
+            case Attached(_, long attachment, boolean present, boolean durable, var filters) -> {
+                out.putNumber(attachment).putFlag(present).putFlag(durable);
+                if (!filters.isEmpty()) {
+                    out.putNumber(filters.size());
+                    filters.forEach((filter, qos) -> out.putText(filter).putNumber(qos.level()));
+                }
+            }
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets, clock);
             case Detached _, SessionMessage.Paused _, SessionMessage.Probe _ -> {}
@@ -141,7 +151,8 @@ final class SessionFields {
             case SessionMessage.Probe _ -> PROBE;
             case SessionMessage.Probed _ -> PROBED;
             case Command(_, Flow _) -> FLOW;
-            case Attached _ -> ATTACHED;
+            case Attached attached ->
+                    attached.subscriptions().isEmpty() ? ATTACHED : ATTACHED_WITH_FILTERS;
             case Refused _ -> REFUSED;
             case ToClient _ -> TO_CLIENT;
             case Detached _ -> DETACHED;
@@ -199,7 +210,13 @@ final class SessionFields {
                                 default -> new Liveness.Gone();
                             });
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
-            case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
+            case ATTACHED, ATTACHED_WITH_FILTERS ->
+                    new Attached(
+                            connection,
+                            in.getNumber(),
+                            in.getFlag(),
+                            in.getFlag(),
+                            kind == ATTACHED ? Map.of() : getFilters(in));
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
             case TO_CLIENT -> new ToClient(connection, PacketFields.get(in));
             case DETACHED -> new Detached(connection);
@@ -352,5 +369,13 @@ final class SessionFields {
         return new SubscribeCommand.Granted(
                 new Subscription(filter, options, in.getInt(0, Subscription.IDENTIFIER_MAX)),
                 (flags & STREAM) == 0 ? null : new StreamOffset(in.getNumber(0, Long.MAX_VALUE)));
+    }
+
+    private static Map<String, QoS> getFilters(FieldReader in) {
+        Map<String, QoS> filters = new TreeMap<>();
+        for (int left = in.getCount(); left > 0; left--) {
+            filters.put(in.getText(), QoS.of(in.getInt(0, 2)));
+        }
+        return filters;
     }
 }

@@ -1,12 +1,14 @@
 package io.carillon.peers;
 
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.Liveness;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,12 @@ public sealed interface SessionMessage extends PeerMessage {
     record Probed(long connection, Liveness liveness) implements ToLeader {}
 
     /** The client is in. */
-    record Attached(long connection, long attachment, boolean sessionPresent, boolean durable)
+    record Attached(
+            long connection,
+            long attachment,
+            boolean sessionPresent,
+            boolean durable,
+            Map<String, QoS> subscriptions)
             implements ToConnection {}
 
     /**

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record Principal(@Nullable String userName, Set<String> groups) {
     public static final Principal ANONYMOUS = new Principal(null, Set.of());
 
+    /** The pseudo-group of a client that services or databases authorize. */
+    public static final String EXTERNAL = "\0e";
+
     public Principal {
         groups = Set.copyOf(groups);
     }

@@ -213,7 +213,8 @@ final class DefaultsTest {
                         new CertificateConfig(CertificateName.CN, CertificateName.NONE),
                         Optional.empty(),
                         List.of(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        List.of()),
                 config.auth());
         assertEquals(
                 new MqttSnConfig(

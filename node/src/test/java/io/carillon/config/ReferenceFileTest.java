@@ -84,6 +84,9 @@ final class ReferenceFileTest {
                         "bridge.pem",
                         "bridge.key",
                         "history-password",
+                        "source.pem",
+                        "source.key",
+                        "database-password",
                         "sink.pem",
                         "sink.key")) {
             yaml = yaml.replace(file, Files.createFile(dir.resolve(file)).toString());

@@ -83,7 +83,8 @@ final class AccessSummaryTest {
                         new CertificateConfig(user, CertificateName.NONE),
                         Optional.empty(),
                         List.of(),
-                        Optional.empty());
+                        Optional.empty(),
+                        List.of());
         assertEquals(
                 "listener tls at 0.0.0.0:8883 accepts " + who,
                 AccessSummary.of(listener, auth, false, List.of(TOKENS)));

@@ -57,6 +57,7 @@ final class DeterminismRule {
                     "auth.oidc",
                     "auth.remote",
                     "auth.scram",
+                    "auth.source.BlockingBackend",
                     "auth.webhook",
                     "auth.password.Argon2Hash",
                     "auth.password.Fields",

@@ -13,6 +13,7 @@ import io.carillon.metrics.PrometheusPage;
 import io.carillon.metrics.Table;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterMetrics;
+import io.carillon.node.telemetry.AuthSourceMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.CanaryMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
@@ -91,6 +92,7 @@ final class MetricsPage {
         tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.addAll(
                 ProviderMetrics.tables(() -> Map.of(ANY, new ProviderStatus(null, Duration.ZERO))));
+        tables.addAll(AuthSourceMetrics.tables(Collections.singletonMap(ANY, null)));
         tables.add(SinkMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.add(StoreMetrics.borrowers(() -> Collections.singletonMap(ANY, null)));
         tables.add(

@@ -44,6 +44,7 @@ import io.carillon.shard.api.ShardMessage.Purpose.Retaining;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -154,7 +155,8 @@ final class PeerCodecTest {
                                 new PublishAttempt(8, 2)),
                         List.of()),
                 new SessionMessage.Command(3, new SessionCommand.Flow(true)),
-                new SessionMessage.Attached(1, 3, true, false),
+                new SessionMessage.Attached(1, 3, true, false, Map.of()),
+                new SessionMessage.Attached(1, 3, true, true, Map.of("a/#", QoS.AT_LEAST_ONCE)),
                 new SessionMessage.Refused(1, ReasonCode.NOT_AUTHORIZED, "another user"),
                 new SessionMessage.ToClient(1, packets),
                 new SessionMessage.Command(3, SessionCommand.Recheck.PAUSE),

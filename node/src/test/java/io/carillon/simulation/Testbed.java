@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import io.carillon.node.Core;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
+import io.carillon.simulation.world.SimAuthService;
 import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimOperator;
@@ -133,5 +134,9 @@ public final class Testbed {
     /** Tasks that threw, and replicas that diverged. */
     public long failures() {
         return cluster.nodes().stream().mapToLong(SimNode::failures).sum();
+    }
+
+    public SimAuthService authService() {
+        return cluster.authService;
     }
 }

@@ -146,7 +146,7 @@ public final class PostgresServer implements AutoCloseable {
         return port;
     }
 
-    Path authority() {
+    public Path authority() {
         return authority;
     }
 
@@ -162,7 +162,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** The rows of a statement, with | between their values. */
-    List<String> sql(String sql) throws SQLException {
+    public List<String> sql(String sql) throws SQLException {
         List<String> rows = new ArrayList<>();
         try (Connection connection = connect("iot");
                 Statement statement = connection.createStatement()) {
@@ -185,7 +185,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Its processes die; it recovers from its log. */
-    void crash() throws IOException {
+    public void crash() throws IOException {
         server.close();
         Files.deleteIfExists(folder.resolve("data/postmaster.pid"));
         server.startUntilReady(() -> connect("iot").close());

@@ -17,6 +17,7 @@ import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.source.ClientDecisions;
 import io.carillon.backpressure.Cause;
 import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.delivery.ShardDelivery;
@@ -118,8 +119,25 @@ public final class Explainer {
                     id + " gets backpressure: " + cause.text,
                     cause.nextStep);
         }
-        AccessDecision publishing = state.publishing();
-        if (publishing.allowed()) {
+        AccessDecision publishing =
+                state.publishing().isPending()
+                        ? ClientDecisions.resolve(
+                                        state.identity(),
+                                        who ->
+                                                access.access()
+                                                        .whyPublish(
+                                                                who,
+                                                                asked.topic(),
+                                                                asked.qos(),
+                                                                false))
+                                .join()
+                        : state.publishing();
+        if (publishing.isPending()) {
+            steps.stops(
+                    AUTHORIZATION,
+                    id + " has to wait for authorization" + publishing.inBrackets(),
+                    "Check the source with carillonctl auth-source test");
+        } else if (publishing.allowed()) {
             steps.passes(
                     AUTHORIZATION,
                     id + " may publish to " + asked.topic() + publishing.inBrackets());

@@ -13,6 +13,7 @@ import io.carillon.certificate.CertificateProblem;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.auth.SourceConfig;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerType;
@@ -33,6 +34,7 @@ public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<Acl
         List<Finding> found = new ArrayList<>();
         config.listeners().values().forEach(listener -> checkListener(listener, found));
         checkCertificates(found);
+        checkSources(found);
         checkStorage(found);
         checkLimits(found);
         checkMonitoring(found);
@@ -77,12 +79,33 @@ public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<Acl
                             name + " lets a client claim any user name.",
                             "Give the clients credentials, and remove the listener's auth.trustUserName."));
         }
-        if (!policy.deniesByDefault() && !fileDeniesByDefault(listener)) {
+        if (!policy.deniesByDefault()
+                && !fileDeniesByDefault(listener)
+                && !sourcesDenyByDefault(listener)) {
             found.add(
                     warning(
                             "DefaultAllow",
                             name + " allows every topic that no rule denies.",
                             "Add ACL rules, then run carillonctl access set --default deny; see docs/acl.md."));
+        }
+    }
+
+    private boolean sourcesDenyByDefault(ListenerConfig listener) {
+        return listener.access().aclFile().or(() -> config.find(AclKeys.FILE)).isEmpty()
+                && config.auth().sources().stream()
+                        .anyMatch(each -> each.authorizes() && !each.ownClientsOnly());
+    }
+
+    private void checkSources(List<Finding> found) {
+        for (SourceConfig source : config.auth().sources()) {
+            if (source.isUnprotected()) {
+                found.add(
+                        warning(
+                                "PlaintextAuthSource",
+                                source.path()
+                                        + " is reached without verified TLS, so the network can read credentials and forge decisions.",
+                                "Use https:// or its tls.enabled, or keep it on a trusted network; see docs/auth-sources.md."));
+            }
         }
     }
 

@@ -14,8 +14,10 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
+import io.carillon.auth.Login;
 import io.carillon.auth.Proof;
 import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.source.ClientDecisions;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -79,13 +82,16 @@ public record AclAnswers(
                 files.isEmpty() || !asked.getListener().isEmpty()
                         ? "no ACL is configured"
                         : "acl.file is not set; name a listener to check its own ACL";
-        Identity identity = MetadataCalls.await(accounts.lookUp(identity(asked)));
+        Identity identity = MetadataCalls.await(accounts.lookUp(withSources(identity(asked))));
         String denied = whyRejected(identity);
         AccessDecision decision;
         try {
             decision = decision(asked, identity, QoS.of(asked.getQos()));
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        if (decision.isPending()) {
+            throw new Refused(Code.UNAVAILABLE, decision.by());
         }
         String by = decision.by().isEmpty() ? noRules : decision.by();
         if (denied == null && asked.getListener().isEmpty()) {
@@ -125,18 +131,40 @@ public record AclAnswers(
 
     private AccessDecision decision(CheckAclRequest asked, Identity identity, QoS qos)
             throws Refused {
-        return switch (asked.getAction()) {
-            case PUBLISH ->
-                    Admission.whyPublish(
-                            access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
-            case SUBSCRIBE -> whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
-            case CONNECT -> new AccessDecision(true, "not banned, revoked or disabled");
-            case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));
-            case ACTION_UNSPECIFIED, UNRECOGNIZED ->
-                    throw new Refused(
-                            Code.INVALID_ARGUMENT,
-                            "action is required: publish, subscribe, receive or connect");
-        };
+        Function<Identity, AccessDecision> check =
+                switch (asked.getAction()) {
+                    case PUBLISH ->
+                            who ->
+                                    Admission.whyPublish(
+                                            access,
+                                            who,
+                                            Topic.of(asked.getTopic()),
+                                            qos,
+                                            asked.getRetain());
+                    case SUBSCRIBE ->
+                            who -> whySubscribe(who, TopicFilter.of(asked.getTopic()), qos);
+                    case CONNECT ->
+                            _ -> new AccessDecision(true, "not banned, revoked or disabled");
+                    case RECEIVE -> who -> access.whyReceive(who, Topic.of(asked.getTopic()));
+                    case ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                            throw new Refused(
+                                    Code.INVALID_ARGUMENT,
+                                    "action is required: publish, subscribe, receive or connect");
+                };
+        return ClientDecisions.resolve(identity, check).join();
+    }
+
+    private Identity withSources(Identity client) {
+        return access.complete(
+                new Login(
+                        client.clientId(),
+                        client.userName(),
+                        null,
+                        null,
+                        client.address(),
+                        client.address(),
+                        client.listener()),
+                client);
     }
 
     private AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {

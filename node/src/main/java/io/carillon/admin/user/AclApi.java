@@ -10,14 +10,18 @@ import io.carillon.api.v1.Acl;
 import io.carillon.api.v1.AclRule;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.AclServiceGrpc.AclServiceImplBase;
+import io.carillon.api.v1.AuthSourceReport;
+import io.carillon.api.v1.AuthSourceResult;
 import io.carillon.api.v1.CheckAclRequest;
 import io.carillon.api.v1.CheckAclResponse;
 import io.carillon.api.v1.GetAccessSettingsRequest;
 import io.carillon.api.v1.GetAclRequest;
+import io.carillon.api.v1.InvalidateAuthCacheRequest;
 import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.ReloadAclRequest;
 import io.carillon.api.v1.ReloadAclResponse;
 import io.carillon.api.v1.ReloadedAcl;
+import io.carillon.api.v1.TestAuthSourceRequest;
 import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
@@ -119,6 +123,37 @@ final class AclApi extends AclServiceImplBase {
                                         AclRuling.newBuilder()
                                                 .setNode(node)
                                                 .setError(reason.getMessage())));
+        return all.build();
+    }
+
+    @Override
+    public void invalidateAuthCache(
+            InvalidateAuthCacheRequest request, StreamObserver<AuthSourceReport> caller) {
+        Reply.one(caller, () -> report(nodes.ask(request)));
+    }
+
+    @Override
+    public void testAuthSource(
+            TestAuthSourceRequest request, StreamObserver<AuthSourceReport> caller) {
+        Reply.one(caller, () -> report(nodes.ask(request)));
+    }
+
+    private static AuthSourceReport report(NodeFanOut.Said responses) throws Refused {
+        AuthSourceReport.Builder all = AuthSourceReport.newBuilder();
+        responses
+                .understood()
+                .answers()
+                .values()
+                .forEach(each -> all.mergeFrom(each.getAuthSourceReport()));
+        responses
+                .refusals()
+                .forEach(
+                        (node, reason) ->
+                                all.addResults(
+                                        AuthSourceResult.newBuilder()
+                                                .setNode(node)
+                                                .setOutcome("error")
+                                                .setDetail(reason.getMessage())));
         return all.build();
     }
 }

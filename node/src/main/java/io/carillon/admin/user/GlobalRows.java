@@ -3,6 +3,9 @@ package io.carillon.admin.user;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AccessChange;
+import io.carillon.auth.acl.RuleSpec;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
@@ -58,6 +61,11 @@ record GlobalRows(MetadataStore store, DryRuns dryRuns) {
             return done;
         }
         done.setChanged(true).setCreated(before.value() == null);
+        if ((table.equals(AccessTables.GROUPS) || key.equals(AccessTables.ACL))
+                && StoredGroup.decode(value).rules().stream().anyMatch(RuleSpec::usesAttributes)) {
+            MetadataCalls.require(
+                    store.features(), Capability.CLIENT_ATTRIBUTES, "client attributes");
+        }
         if (dryRun) {
             return done.setImpact(dryRuns.impactOf(write));
         }

@@ -12,6 +12,7 @@ import io.carillon.api.v1.PutUserResponse;
 import io.carillon.api.v1.RotatePasswordRequest;
 import io.carillon.api.v1.SetPasswordRequest;
 import io.carillon.api.v1.UpdateUserRequest;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.User;
@@ -83,7 +84,8 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                                                 request.getGroupsList(),
                                                 request.getDisabled(),
                                                 request.getDescription())
-                                        .withRules(rules)),
+                                        .withRules(rules)
+                                        .withAttributes(request.getAttributesMap())),
                         request);
         UserChecks.overwrite(
                 request.getNoOverwrite(),
@@ -116,14 +118,18 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                             groups.removeAll(request.getRemoveGroupsList());
                             groups.addAll(request.getAddGroupsList());
                             row =
-                                    row.withProfile(
-                                            groups,
-                                            request.hasDisabled()
-                                                    ? request.getDisabled()
-                                                    : row.disabled(),
-                                            request.hasDescription()
-                                                    ? request.getDescription()
-                                                    : row.description());
+                                    row.withAttributes(
+                                                    Attributes.merge(
+                                                            request.getAttributesMap(),
+                                                            row.attributes()))
+                                            .withProfile(
+                                                    groups,
+                                                    request.hasDisabled()
+                                                            ? request.getDisabled()
+                                                            : row.disabled(),
+                                                    request.hasDescription()
+                                                            ? request.getDescription()
+                                                            : row.description());
                             return before.with(
                                     request.getEndOverlap() ? row.withOverlap(List.of(), 0) : row);
                         })

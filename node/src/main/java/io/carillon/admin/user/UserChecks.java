@@ -5,12 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.User;
 import io.carillon.auth.stored.StoredUser;
 import io.carillon.text.TextFile;
+import io.carillon.topic.TopicSets;
 import java.util.List;
+import java.util.Map;
 
 /** Validates users and groups. */
 final class UserChecks {
@@ -61,6 +64,13 @@ final class UserChecks {
             groupName(group);
         }
         description(user.description());
+        for (Map.Entry<String, String> each : user.attributes().entrySet()) {
+            if (!Attributes.NAME.matcher(each.getKey()).matches()
+                    || !TopicSets.isPlain(each.getValue())) {
+                throw invalid(
+                        "an attribute needs a name of up to 64 letters, digits, _ and -, and a value without /, + and #");
+            }
+        }
         if (user.encode().length > USER_BYTES_MAX) {
             throw invalid("the user is larger than 32 KiB; move its rules to a group");
         }

@@ -7,6 +7,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.User;
+import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
@@ -23,6 +24,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -101,6 +103,7 @@ record UserRepository(
                         .addAllGroups(row.groups())
                         .setDisabled(row.disabled())
                         .setDescription(row.description())
+                        .putAllAttributes(new TreeMap<>(row.attributes()))
                         .addAllRules(RuleMessages.of(row.rules()))
                         .setRevision(user.revision())
                         .setStoredPassword(!user.isInFile() && !row.hashes().isEmpty());
@@ -133,6 +136,11 @@ record UserRepository(
     /** Turns on the lookups that such a user needs, on all nodes. */
     void prepareFor(StoredUser user) throws Refused {
         requireReadable(user.hashes());
+        if (!user.attributes().isEmpty()
+                || user.rules().stream().anyMatch(RuleSpec::usesAttributes)) {
+            MetadataCalls.require(
+                    store.features(), Capability.CLIENT_ATTRIBUTES, "client attributes");
+        }
         putOnce(AccessTables.HAS_USERS, AccessTables::marker);
         if (!user.rules().isEmpty()) {
             putOnce(AccessTables.HAS_USER_RULES, AccessTables::marker);

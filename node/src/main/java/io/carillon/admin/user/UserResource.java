@@ -8,13 +8,16 @@ import io.carillon.admin.undo.Reversal;
 import io.carillon.admin.undo.Rows;
 import io.carillon.admin.undo.Section;
 import io.carillon.api.Refused;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredUser;
 import io.carillon.metadata.MetadataRow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reverts stored users. */
 record UserResource(UserRepository users) implements Resource {
@@ -67,6 +70,7 @@ record UserResource(UserRepository users) implements Resource {
         }
         // An ACL file may have rules for any group.
         if (!old.groups().containsAll(now.groups())
+                || !old.attributes().equals(now.attributes())
                 || !RuleMerge.gains(effective(old), effective(now)).isEmpty()) {
             return reversal.exact();
         }
@@ -84,7 +88,8 @@ record UserResource(UserRepository users) implements Resource {
         StoredUser after = decode(reversal.edit().after());
         StoredUser now = decode(reversal.current());
         StoredUser merged =
-                now.withProfile(
+                now.withAttributes(revertAttributes(before, after, now))
+                        .withProfile(
                                 Reversal.items(before.groups(), after.groups(), now.groups()),
                                 Reversal.field(before.disabled(), after.disabled(), now.disabled()),
                                 Reversal.field(
@@ -114,6 +119,20 @@ record UserResource(UserRepository users) implements Resource {
             reversal.skipped().accept(NEW_PASSWORD);
         }
         return encode(merged);
+    }
+
+    private static Map<String, String> revertAttributes(
+            StoredUser before, StoredUser after, StoredUser now) {
+        Map<String, String> reverted = new HashMap<>(now.attributes());
+        for (String name : Attributes.merge(before.attributes(), after.attributes()).keySet()) {
+            reverted.put(
+                    name,
+                    Reversal.field(
+                            before.attributes().getOrDefault(name, ""),
+                            after.attributes().getOrDefault(name, ""),
+                            now.attributes().getOrDefault(name, "")));
+        }
+        return reverted;
     }
 
     /** Its own rules and the current ones of its groups. */

@@ -2,6 +2,7 @@ package io.carillon.auth.acl;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.ExternalRules;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Operation;
@@ -69,20 +70,65 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
 
     @Override
     public AccessDecision decide(Identity identity, Operation operation) {
+        ExternalRules external = identity.external();
         return switch (operation) {
+            case Operation.Publish _, Operation.Subscribe _, Operation.Receive _
+                    when external != null ->
+                    withExternal(identity, operation, external);
             case Operation.Publish _, Operation.Subscribe _, Operation.Receive _ ->
                     stored.mayAffect(identity)
                             ? combine(identity, operation)
                             : base().decide(identity, operation);
             case Operation.Replay _ ->
-                    allowsByDefault() && !stored.hasRules() && stored.ofUser(identity).isEmpty()
+                    external == null
+                                    && allowsByDefault()
+                                    && !stored.hasRules()
+                                    && stored.ofUser(identity).isEmpty()
                             ? AccessDecision.UNRESTRICTED
                             : combine(identity, operation);
-            case Operation.Unsubscribe(TopicFilter filter)
-                    when onlyStoredRulesGrant(identity, filter) ->
+            case Operation.Unsubscribe(TopicFilter filter) when onlyOthersGrant(identity, filter) ->
                     AccessDecision.UNRESTRICTED;
             case Operation.Unsubscribe _, Operation.Connect _ -> base().decide(identity, operation);
         };
+    }
+
+    /** Stored deny rules, then the external sources, then local allow rules. */
+    private AccessDecision withExternal(
+            Identity identity, Operation operation, ExternalRules external) {
+        AccessDecision byFile = file == null ? null : file.decide(identity, operation);
+        if (byFile != null && byFile.isDeniedByRule() && !external.ordersFile()) {
+            return byFile;
+        }
+        if (stored.mayAffect(identity)) {
+            Subject subject = subject(identity);
+            List<Policy> sources = sources(identity, subject);
+            for (int i = 0; i < sources.size(); i++) {
+                AccessDecision decision = sources.get(i).decide(subject, operation);
+                if (i == 0 && file != null) {
+                    byFile = decision; // "deny by default" may have removed its catch-all
+                } else if (decision.isDeniedByRule()) {
+                    return decision;
+                }
+            }
+        }
+        AccessDecision answer = external.decide(identity, operation, byFile);
+        if (answer != null
+                && (!answer.allowed()
+                        || (answer.isByRule() && storedRulesAllow)
+                        || allowsByDefault())) {
+            return answer;
+        }
+        AccessDecision local = combine(identity, operation);
+        if (answer != null) {
+            return local.allowed()
+                    ? answer
+                    : local.withHint(answer.by() + ", but it may not grant topics");
+        }
+        return file == null && !local.isByRule()
+                ? AccessDecision.byDefault(
+                        false,
+                        () -> "neither the authSources nor a rule allow " + operation.pattern())
+                : local;
     }
 
     private AccessDecision combine(Identity identity, Operation operation) {
@@ -123,22 +169,22 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
     }
 
     /** The file's default must not trap a client in a subscription that the file never granted. */
-    private boolean onlyStoredRulesGrant(Identity identity, TopicFilter filter) {
+    private boolean onlyOthersGrant(Identity identity, TopicFilter filter) {
         return file != null
                 && storedRulesAllow
-                && stored.mayAffect(identity)
+                && (stored.mayAffect(identity) || identity.external() != null)
                 && !file.decide(identity, new Operation.Unsubscribe(filter)).isByRule()
                 && !file.maySubscribe(identity, filter, QoS.AT_MOST_ONCE);
     }
 
     @Override
     public boolean allowsAll(Identity identity) {
-        return file == null && !stored.mayAffect(identity);
+        return file == null && !stored.mayAffect(identity) && identity.external() == null;
     }
 
     @Override
     public boolean filtersDeliveries(Identity identity) {
-        return base().filtersDeliveries(identity);
+        return identity.external() != null || base().filtersDeliveries(identity);
     }
 
     @Override
@@ -163,6 +209,13 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
 
     /** What some source allows, before the stored deny rules of other sources apply. */
     TopicScope granted(Identity identity, String pattern) {
+        ExternalRules external = identity.external();
+        if (external != null && isRevoked(identity, external, pattern)) {
+            return TopicScope.union(Stream.empty());
+        }
+        if (external != null && external.grantsTopics() && storedRulesAllow) {
+            return TopicScope.of(pattern);
+        }
         if (allowsByDefault()) {
             return TopicScope.of(pattern);
         }
@@ -176,5 +229,19 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
                         sources.stream()
                                 .skip(1)
                                 .map(each -> each.readable(subject, pattern).minus(deniedByFile))));
+    }
+
+    /** A shared group must not pick a member whose subscription the sources no longer allow. */
+    private boolean isRevoked(Identity identity, ExternalRules external, String pattern) {
+        List<TopicFilter> filters = external.subscriptionsTo(pattern);
+        return !filters.isEmpty()
+                && filters.stream()
+                        .noneMatch(
+                                filter ->
+                                        Stream.of(QoS.values())
+                                                .anyMatch(
+                                                        qos ->
+                                                                maySubscribe(
+                                                                        identity, filter, qos)));
     }
 }

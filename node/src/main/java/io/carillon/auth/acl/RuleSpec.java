@@ -70,4 +70,8 @@ public record RuleSpec(
         }
         return null;
     }
+
+    public boolean usesAttributes() {
+        return topics.stream().anyMatch(topic -> topic.contains("${attr."));
+    }
 }

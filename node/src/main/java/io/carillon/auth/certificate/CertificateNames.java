@@ -11,7 +11,7 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /** The names that a certificate holds. */
-final class CertificateNames {
+public final class CertificateNames {
     // Source: RFC 5280, 4.2.1.6.
     private static final int EMAIL = 1;
     private static final int DNS = 2;
@@ -20,7 +20,7 @@ final class CertificateNames {
     private CertificateNames() {}
 
     /** Those of a client; a proxy tells its common name only. */
-    static List<String> of(Login login, CertificateName kind) {
+    public static List<String> of(Login login, CertificateName kind) {
         X509Certificate certificate = login.certificate();
         String certified = login.certifiedName();
         if (certificate != null) {
@@ -46,11 +46,15 @@ final class CertificateNames {
 
     /** The common names of a subject as RFC 2253 writes it, the most specific first. */
     static List<String> commonNames(String subject) {
+        return parts(subject, "CN");
+    }
+
+    static List<String> parts(String subject, String type) {
         try {
             // LdapName counts from the right, so the most specific part is the last.
             return new LdapName(subject)
                     .getRdns().reversed().stream()
-                            .filter(rdn -> rdn.getType().equalsIgnoreCase("CN"))
+                            .filter(rdn -> rdn.getType().equalsIgnoreCase(type))
                             .map(Rdn::getValue)
                             .filter(String.class::isInstance)
                             .map(String.class::cast)

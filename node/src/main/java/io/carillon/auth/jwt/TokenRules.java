@@ -1,6 +1,7 @@
 package io.carillon.auth.jwt;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Claims;
@@ -135,7 +136,8 @@ final class TokenRules {
                 filters(config.claims().subscribe(), claims),
                 token.getExpirationTime()
                         .toInstant()
-                        .plus(Duration.ofSeconds(config.clockSkewSeconds())));
+                        .plus(Duration.ofSeconds(config.clockSkewSeconds())),
+                Attributes.fromClaims(claims, config.claims().attributes()));
     }
 
     private static @Nullable List<TopicFilter> filters(Optional<String> name, Claims claims)

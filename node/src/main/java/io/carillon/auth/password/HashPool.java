@@ -43,7 +43,7 @@ public final class HashPool implements AutoCloseable {
      *
      * @param tooLate done instead if that takes too long, or if too many wait: at once, then
      */
-    void run(Runnable task, Runnable tooLate) {
+    public void run(Runnable task, Runnable tooLate) {
         long asked = nanoTime.getAsLong();
         try {
             threads.execute(

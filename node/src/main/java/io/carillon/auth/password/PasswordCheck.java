@@ -34,6 +34,7 @@ public final class PasswordCheck implements CredentialCheck {
     private final FailedAttempts failures;
     private final LoginCounts counts;
     private final boolean othersFollow;
+    private boolean hidesUnknownNames = true;
 
     /**
      * Creates the check.
@@ -51,6 +52,15 @@ public final class PasswordCheck implements CredentialCheck {
         this.failures = failures;
         this.counts = counts;
         this.othersFollow = othersFollow;
+    }
+
+    /**
+     * Passes unknown names on without a decoy hash, which would throttle a fleet that another
+     * source holds.
+     */
+    public PasswordCheck withoutDecoy() {
+        hidesUnknownNames = false;
+        return this;
     }
 
     @Override
@@ -71,7 +81,8 @@ public final class PasswordCheck implements CredentialCheck {
                                 (credentials, failure) -> {
                                     if (failure != null) {
                                         answer.accept(Optional.of(Refused.unavailable(failure)));
-                                    } else if (users.isInUse() || !credentials.valid().isEmpty()) {
+                                    } else if ((hidesUnknownNames && users.isInUse())
+                                            || !credentials.valid().isEmpty()) {
                                         check(login, name, credentials, answer);
                                     } else {
                                         answer.accept(Optional.empty());

@@ -1,40 +1,33 @@
 package io.carillon.auth.remote;
 
 import io.carillon.loop.AnyThread;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers of the last while, by question; when it is full the oldest go. */
+/** Recent answers by question. When it is full, the oldest are evicted. Lookups take no lock. */
 @AnyThread
 public final class AnswerCache<T> {
-    private record Kept<T>(T answer, long sinceNanos) {}
+    private record Kept<T>(T answer, long sinceNanos, int weight) {}
 
     private final long ageNanosMax;
+    private final int weightMax;
     private final LongSupplier nanoTime;
-    private final Map<String, Kept<T>> answers;
+    private final Map<String, Kept<T>> answers = new ConcurrentHashMap<>();
+    private final SequencedSet<String> byAge = new LinkedHashSet<>();
+    private long weight;
 
-    /**
-     * An empty cache.
-     *
-     * @param ageNanosMax 0 to keep nothing
-     */
+    /** With an {@code ageNanosMax} of 0, it keeps nothing. */
     public AnswerCache(long ageNanosMax, int entriesMax, LongSupplier nanoTime) {
         this.ageNanosMax = ageNanosMax;
+        this.weightMax = entriesMax;
         this.nanoTime = nanoTime;
-        this.answers =
-                new LinkedHashMap<>() {
-                    private static final long serialVersionUID = 1L;
-
-                    @Override
-                    protected boolean removeEldestEntry(Map.Entry<String, Kept<T>> eldest) {
-                        return size() > entriesMax;
-                    }
-                };
     }
 
-    public synchronized @Nullable T find(String question) {
+    public @Nullable T find(String question) {
         Kept<T> kept = answers.get(question);
         return kept != null && nanoTime.getAsLong() - kept.sinceNanos < ageNanosMax
                 ? kept.answer
@@ -42,14 +35,38 @@ public final class AnswerCache<T> {
     }
 
     public synchronized void remove(String question) {
-        answers.remove(question);
+        Kept<T> kept = answers.remove(question);
+        if (kept != null) {
+            byAge.remove(question);
+            weight -= kept.weight;
+        }
     }
 
-    public synchronized void keep(String question, T answer) {
-        if (ageNanosMax > 0) {
-            // Anew, so that the order is that of age.
-            answers.remove(question);
-            answers.put(question, new Kept<>(answer, nanoTime.getAsLong()));
+    public void keep(String question, T answer) {
+        keep(question, answer, 1);
+    }
+
+    /** Keeps an answer that counts as so many entries. */
+    public synchronized void keep(String question, T answer, int entries) {
+        remove(question);
+        if (ageNanosMax == 0 || entries > weightMax) {
+            return;
         }
+        while (!byAge.isEmpty()
+                && (weight + entries > weightMax || find(byAge.getFirst()) == null)) {
+            remove(byAge.getFirst());
+        }
+        answers.put(question, new Kept<>(answer, nanoTime.getAsLong(), entries));
+        byAge.add(question);
+        weight += entries;
+    }
+
+    public int size() {
+        return answers.size();
+    }
+
+    /** Replacing a cache by this, unlike clearing it, also discards the answers in flight. */
+    public AnswerCache<T> emptyCopy() {
+        return new AnswerCache<>(ageNanosMax, weightMax, nanoTime);
     }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** Another service that is asked over HTTP. Each answer is bounded in time and size. */
 @AnyThread
@@ -39,14 +40,19 @@ public final class RemoteService implements AutoCloseable {
      * @throws AuthException if that file is no good
      */
     public RemoteService(RemoteConfig config) throws AuthException {
+        this(config, config.authority().isPresent() ? trusting(config.authority().get()) : null);
+    }
+
+    /** With its own TLS context, or null for Java's. */
+    public RemoteService(RemoteConfig config, @Nullable SSLContext tls) {
         this.config = config;
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         // Java's offer to go on with HTTP/2 makes some services fail.
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(Duration.ofMillis(config.timeoutMillis()));
-        if (config.authority().isPresent()) {
-            builder.sslContext(trusting(config.authority().get()));
+        if (tls != null) {
+            builder.sslContext(tls);
         }
         config.proxy()
                 .map(url -> InetSocketAddress.createUnresolved(url.getHost(), url.getPort()))

@@ -3,6 +3,7 @@ package io.carillon.auth.stored;
 import io.carillon.auth.Account;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataRow;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,5 +61,10 @@ final class UserAccount implements Account {
     @Override
     public Set<String> groups() {
         return state.groups();
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        return state.attributes();
     }
 }

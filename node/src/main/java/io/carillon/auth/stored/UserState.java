@@ -7,6 +7,7 @@ import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.User;
 import io.carillon.metadata.MetadataRow;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,12 +27,14 @@ record UserState(
         long overlapEndMillis,
         Set<String> groups,
         List<RuleSpec> specs,
-        RuleSet rules) {
+        RuleSet rules,
+        Map<String, String> attributes) {
     static final UserState ABSENT = empty(0, null);
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.password");
 
     static UserState empty(long revision, @Nullable String denial) {
-        return new UserState(revision, denial, null, null, 0, Set.of(), List.of(), RuleSet.EMPTY);
+        return new UserState(
+                revision, denial, null, null, 0, Set.of(), List.of(), RuleSet.EMPTY, Map.of());
     }
 
     /** The state after a write. Unchanged passwords keep their cached verification. */
@@ -46,7 +49,8 @@ record UserState(
                     user.overlapEndMillis(),
                     Set.copyOf(user.groups()),
                     user.rules(),
-                    RuleSet.compile("user " + name, user.rules()));
+                    RuleSet.compile("user " + name, user.rules()),
+                    user.attributes());
         } catch (AclException | PasswordFileException | IllegalArgumentException e) {
             LOG.error("cannot read user {}: {}; remove it and add it again", name, e.getMessage());
             return empty(row.revision(), "user " + name + " cannot be read");
@@ -68,6 +72,8 @@ record UserState(
     }
 
     boolean hasPermissionsOf(UserState other) {
-        return groups.equals(other.groups) && specs.equals(other.specs);
+        return groups.equals(other.groups)
+                && specs.equals(other.specs)
+                && attributes.equals(other.attributes);
     }
 }

@@ -42,7 +42,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     private volatile @Nullable String lastFailure;
     private final CallLimiter turns;
     private final AnswerReader reader;
-    private final AnswerCache<Answer> answers;
+    private volatile AnswerCache<Answer> answers;
 
     /**
      * Reads the files that are named, and blocks on that; asks nothing yet.
@@ -98,7 +98,8 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
             return;
         }
         String hash = question.hash();
-        Answer known = answers.find(hash);
+        AnswerCache<Answer> cache = answers;
+        Answer known = cache.find(hash);
         if (known != null && known.holds(clock.instant())) {
             answer.accept(known.verdict(login, clock.instant()));
             return;
@@ -117,11 +118,18 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                                             turns.done();
                                             answer.accept(
                                                     verdict(
-                                                            login, attempt, hash, response,
+                                                            login,
+                                                            attempt,
+                                                            fresh -> cache.keep(hash, fresh),
+                                                            response,
                                                             failure));
                                         },
                                         Thread::startVirtualThread),
                 () -> answer.accept(silence("too many pending requests")));
+    }
+
+    public synchronized void invalidate() {
+        answers = answers.emptyCopy();
     }
 
     public ProviderStatus status() {
@@ -136,7 +144,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     private Optional<AuthResult.Final> verdict(
             Login login,
             LoginAttempt attempt,
-            String hash,
+            Consumer<Answer> keep,
             @Nullable HttpResponse<String> response,
             @Nullable Throwable failure) {
         if (response == null) {
@@ -151,7 +159,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                                 + "; expected 200 and a JSON object with a result");
             }
             lastFailure = null;
-            answers.keep(hash, answer);
+            keep.accept(answer);
             switch (answer.result()) {
                 case ALLOW -> failures.succeeded(attempt);
                 case DENY -> failures.add(attempt);

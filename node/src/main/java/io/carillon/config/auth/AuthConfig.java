@@ -27,7 +27,8 @@ public record AuthConfig(
         CertificateConfig certificate,
         Optional<PasswordConfig> passwords,
         List<JwtConfig> issuers,
-        Optional<WebhookConfig> webhook) {
+        Optional<WebhookConfig> webhook,
+        List<SourceConfig> sources) {
     public static final KeyGroup KEYS = new KeyGroup();
 
     public static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
@@ -77,19 +78,24 @@ public record AuthConfig(
                 CertificateConfig.from(values),
                 PasswordConfig.from(values, problems),
                 IssuerKeys.from(values, problems),
-                WebhookConfig.from(values, problems));
+                WebhookConfig.from(values, problems),
+                SourceKeys.from(values, problems));
     }
 
     /** True if clients can prove who they are by something other than a certificate. */
     public boolean knowsUsers() {
-        return passwords.isPresent() || !issuers.isEmpty() || webhook.isPresent();
+        return passwords.isPresent() || !issuers.isEmpty() || hasLoginService();
     }
 
     /** True if somebody who has proven to be a user can come under another's client id. */
     public boolean leavesClientIdsFree() {
         return clientId == ClientIdPolicy.ANY
                 && (passwords.isPresent()
-                        || webhook.isPresent()
+                        || hasLoginService()
                         || issuers.stream().anyMatch(jwt -> jwt.claims().clientId().isEmpty()));
+    }
+
+    private boolean hasLoginService() {
+        return webhook.isPresent() || sources.stream().anyMatch(SourceConfig::authenticates);
     }
 }

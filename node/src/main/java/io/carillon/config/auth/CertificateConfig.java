@@ -4,6 +4,8 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The meaning of clients' certificates, where a listener asks for them.
@@ -29,6 +31,16 @@ public record CertificateConfig(CertificateName userName, CertificateName client
                     "none",
                     "Client certificate field that the client ID must match: cn, dn, san-dns, san-email or"
                             + " san-uri; none allows any ID");
+
+    public static final Key<Map<String, String>> ATTRIBUTES =
+            KEYS.optional(
+                    "auth.certificate.attributes",
+                    AttributeMapping.to(
+                            Types.text(
+                                    Pattern.compile("cn|o|ou|c|st|l|dc|uid|san-dns|san-email"),
+                                    "cn, o, ou, c, st, l, dc, uid, san-dns or san-email")),
+                    "tenant=ou",
+                    "Client attributes by name, each from a certificate field: cn, o, ou, c, st, l, dc, uid, san-dns or san-email");
 
     static CertificateConfig from(Values values) {
         return new CertificateConfig(values.get(USER_NAME), values.get(CLIENT_ID));

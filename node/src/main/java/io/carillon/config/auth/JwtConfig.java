@@ -3,6 +3,7 @@ package io.carillon.config.auth;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -123,5 +124,6 @@ public record JwtConfig(
             Optional<NameSeparator> groupsSeparator,
             AbsentGroups absentGroups,
             Optional<String> publish,
-            Optional<String> subscribe) {}
+            Optional<String> subscribe,
+            Map<String, String> attributes) {}
 }

@@ -14,6 +14,7 @@ import io.carillon.config.schema.Values;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -217,6 +218,12 @@ public final class JwtKeys {
                     CLAIM,
                     "mqtt.subscribe",
                     "Claim that lists the topics a client may subscribe to; a token without it cannot subscribe");
+    static final Key<Map<String, String>> ATTRIBUTES =
+            KEYS.optional(
+                    PREFIX + "attributes",
+                    AttributeMapping.to(CLAIM),
+                    "tenant=org.id",
+                    "Client attributes by name, each from a claim");
 
     private JwtKeys() {}
 
@@ -258,7 +265,8 @@ public final class JwtKeys {
                                 values.find(GROUPS_SEPARATOR),
                                 values.get(ABSENT_GROUPS),
                                 values.find(PUBLISH_CLAIM),
-                                values.find(SUBSCRIBE_CLAIM)),
+                                values.find(SUBSCRIBE_CLAIM),
+                                values.find(ATTRIBUTES).orElse(Map.of())),
                         REQUIREMENTS.read(section + ".", values),
                         values.get(DISCONNECT_ON_KEY_WITHDRAWAL),
                         introspection,

@@ -6,5 +6,6 @@ public enum LoginMethod {
     JWT,
     PASSWORD,
     WEBHOOK,
-    INTROSPECTION
+    INTROSPECTION,
+    SOURCES
 }

@@ -47,7 +47,7 @@ public record ListenerAccess(
                     "listeners.*.auth.methods",
                     Types.list(Types.choice(LoginMethod.class)),
                     "certificate, password",
-                    "The only login methods of this listener: certificate, jwt, password, webhook, introspection. Its allowAnonymous then defaults to false");
+                    "The only login methods of this listener: certificate, jwt, password, webhook, introspection, sources. Its allowAnonymous then defaults to false");
 
     static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
             KEYS.optional(
@@ -155,7 +155,8 @@ public record ListenerAccess(
                 offers(LoginMethod.JWT) || offers(LoginMethod.INTROSPECTION)
                         ? global.issuers()
                         : List.of(),
-                global.webhook().filter(_ -> offers(LoginMethod.WEBHOOK)));
+                global.webhook().filter(_ -> offers(LoginMethod.WEBHOOK)),
+                offers(LoginMethod.SOURCES) ? global.sources() : List.of());
     }
 
     /** True if clients can connect here whatever the global settings are. */

@@ -1,5 +1,6 @@
 package io.carillon.config.sink;
 
+import io.carillon.config.remote.TargetUrl;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;

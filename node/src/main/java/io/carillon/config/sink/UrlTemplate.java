@@ -1,5 +1,6 @@
 package io.carillon.config.sink;
 
+import io.carillon.config.remote.TargetUrl;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ValueType;

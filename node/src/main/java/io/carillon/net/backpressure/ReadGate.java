@@ -22,7 +22,9 @@ public final class ReadGate {
         /** The client publishes more than it may. */
         PUBLISH_RATE(16),
         /** Deliveries go first, and the client waits for its turn to publish. */
-        PACING(32);
+        PACING(32),
+        /** An external source is being asked about the client's next packet. */
+        AUTHORIZING(1 << 10);
 
         private final int bit;
 
@@ -62,7 +64,12 @@ public final class ReadGate {
 
     /** What slows the client's publishes, or did so moments ago; otherwise null. */
     public @Nullable Cause recentCause() {
-        boolean paused = (reasons & ~(Reason.CONNECTING.bit | Reason.SUBSCRIBING.bit)) != 0;
+        boolean paused =
+                (reasons
+                                & ~(Reason.CONNECTING.bit
+                                        | Reason.SUBSCRIBING.bit
+                                        | Reason.AUTHORIZING.bit))
+                        != 0;
         long millis = (channel.eventLoop().ticker().nanoTime() - slowedNanos) / 1_000_000;
         return paused || millis <= Cause.RECENT_MILLIS ? cause : null;
     }

@@ -11,6 +11,8 @@ import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
+import io.carillon.auth.source.ClientDecisions;
+import io.carillon.auth.source.Inquiry;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.BridgeGreeting;
@@ -37,12 +39,15 @@ import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.net.listen.channel.TransferAllowance;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.Timeouts;
+import io.carillon.net.publish.PublishTarget;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -262,6 +267,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                         will.message(),
                                         will.qos(),
                                         will.retain());
+        if (will != null && Denial.PENDING.equals(denial)) {
+            authorizeWill(agreed, verdict, will);
+            return;
+        }
         if (will != null && denial != null) {
             if (denial.reasonCode() != ReasonCode.NOT_AUTHORIZED) {
                 connection.close(denial.reasonCode(), "will: " + denial.cause());
@@ -315,6 +324,58 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 broker.features().shards().presence().getAsBoolean()
                                         ? connection.address()
                                         : null));
+    }
+
+    private void authorizeWill(NegotiatedOptions agreed, Accepted verdict, Will will) {
+        ClientDecisions decisions = Objects.requireNonNull(ClientDecisions.of(verdict.identity()));
+        PublishTarget target = new PublishTarget(will.message().topic(), will.qos(), will.retain());
+        CompletableFuture<Inquiry> answers =
+                decisions.inquire(verdict.identity(), who -> target.decide(broker.access(), who));
+        afterAuthorization(
+                answers,
+                () -> {
+                    if (!connection.isClosed()) {
+                        decisions.pin(answers.join());
+                        attach(agreed, verdict);
+                        decisions.pin(null);
+                    }
+                });
+    }
+
+    /**
+     * Returns false if no external source has to decide on the session's subscriptions; otherwise
+     * runs {@code next} later.
+     */
+    boolean authorizeSubscriptions(Attached attached, Runnable next) {
+        Identity identity = Objects.requireNonNull(accepted).identity();
+        ClientDecisions decisions = ClientDecisions.of(identity);
+        if (decisions == null) {
+            return false;
+        }
+        CompletableFuture<?> answers =
+                new SubscriptionChecks(connection, broker, identity, decisions).resume(attached);
+        if (answers.state() == Future.State.SUCCESS) {
+            return false;
+        }
+        afterAuthorization(answers, next);
+        return true;
+    }
+
+    private void afterAuthorization(CompletableFuture<?> answers, Runnable next) {
+        var _ =
+                answers.whenComplete(
+                        (_, failure) ->
+                                connection
+                                        .deliveryLoop()
+                                        .post(
+                                                () -> {
+                                                    if (failure != null) {
+                                                        connection.close(
+                                                                ReasonCode.SERVER_UNAVAILABLE,
+                                                                "an authorization source is unavailable");
+                                                    }
+                                                    next.run();
+                                                }));
     }
 
     private boolean hasPassed(@Nullable Instant expiry) {

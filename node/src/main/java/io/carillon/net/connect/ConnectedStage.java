@@ -80,6 +80,7 @@ public final class ConnectedStage implements Stage {
     private final ReceiveQuota quota;
     private final @Nullable KeepAlive keepAlive;
     private final boolean hasWill;
+    private final @Nullable ExternalSubscriptions external;
     private @Nullable ProofExpiry proofExpiry;
     private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
@@ -127,6 +128,19 @@ public final class ConnectedStage implements Stage {
         this.open = open;
         Will will = negotiated.connect().will();
         this.hasWill = will != null;
+        this.external =
+                client.identity().external() == null
+                        ? null
+                        : new ExternalSubscriptions(
+                                connection,
+                                broker,
+                                client,
+                                session,
+                                will,
+                                () -> {
+                                    willWithdrawn = true;
+                                    renewAtShard();
+                                });
         this.usersWill =
                 will == null || client.identity().userName() == null
                         ? null
@@ -168,6 +182,9 @@ public final class ConnectedStage implements Stage {
      * no response to its first PUBLISH, and the next SUBACK is not for it.
      */
     void start() {
+        if (external != null) {
+            external.reviewIfNeeded();
+        }
         if (!broker.features().autoSubscribe().isEmpty()) {
             try {
                 SubscribeCommand command =
@@ -190,6 +207,9 @@ public final class ConnectedStage implements Stage {
     @Override
     public void subscribed(Suback answer) {
         if (!autoSubscribing) {
+            if (external != null) {
+                external.subscribed(answer);
+            }
             connection.write(answer);
             return;
         }
@@ -223,6 +243,7 @@ public final class ConnectedStage implements Stage {
                 publish().publish(message);
             }
             case Puback _, Pubrec _, Pubrel _, Pubcomp _ -> session.answer(packet);
+            case Subscribe request when external != null && !external.isDecided(request) -> {}
             case Subscribe request -> {
                 demanding = true;
                 boolean isDurable = session instanceof DurableLink;
@@ -233,7 +254,7 @@ public final class ConnectedStage implements Stage {
                 demanding = true;
                 new SubscribeFlow(connection, broker, client, session instanceof DurableLink)
                         .check(request)
-                        .ifPresent(session::unsubscribe);
+                        .ifPresent(this::unsubscribe);
             }
             // [MQTT-3.12.4-1] [MQTT3-3.12.4-1]
             case Pingreq _ -> {
@@ -261,6 +282,13 @@ public final class ConnectedStage implements Stage {
         return current;
     }
 
+    private void unsubscribe(Unsubscribe request) {
+        if (external != null) {
+            external.unsubscribed(request);
+        }
+        session.unsubscribe(request);
+    }
+
     private boolean confirmAccess(Packet packet) {
         if (!broker.access().isCurrent(client.identity())) {
             new AccessWait(connection, broker, client.identity()).hold(packet);
@@ -280,12 +308,16 @@ public final class ConnectedStage implements Stage {
     }
 
     /** Applies the permissions and the expiry of new credentials. */
-    private void renew(Identity identity) {
+    private void renew(Identity renewed) {
         Identity before = client.identity();
+        Identity identity = renewed.withExternal(before.external());
         client.renew(identity);
         watchExpiry();
         if (!identity.grant().hasPermissionsOf(before.grant())) {
             session.permissionsChanged();
+            if (external != null) {
+                external.renewed();
+            }
             if (publish != null) {
                 publish.permissionsChanged();
             }
@@ -524,6 +556,8 @@ public final class ConnectedStage implements Stage {
         Refused gone = broker.access().whyExpelled(client.identity());
         if (gone != null) {
             connection.run(() -> connection.expel(gone.reason(), gone.cause()));
+        } else if (external != null) {
+            external.reviewIfNeeded();
         }
     }
 

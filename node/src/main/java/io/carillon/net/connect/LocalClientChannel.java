@@ -9,6 +9,7 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Liveness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.function.Consumer;
@@ -30,6 +31,9 @@ final class LocalClientChannel implements ClientChannel {
     /** Null once the client has its CONNACK. */
     private volatile @Nullable ConnectFlow connecting;
 
+    /** The events that wait until resumed subscriptions are authorized. On the event loop. */
+    private @Nullable List<Runnable> deferred;
+
     LocalClientChannel(ClientConnection connection, ConnectFlow connecting, int bytesMax) {
         this.connecting = connecting;
         this.connection = connection;
@@ -42,11 +46,42 @@ final class LocalClientChannel implements ClientChannel {
                 .deliveryLoop()
                 .post(
                         () -> {
-                            connection.attached(attached); // may find that the client has gone
-                            if (!connection.isClosed()) {
-                                connecting = null;
+                            ConnectFlow flow = connecting;
+                            if (flow != null
+                                    && flow.authorizeSubscriptions(attached, this::release)) {
+                                deferred = new ArrayList<>(List.of(() -> accept(attached)));
+                            } else {
+                                accept(attached);
                             }
                         });
+    }
+
+    private void accept(Attached attached) {
+        if (!connection.isClosed()) {
+            connecting = null;
+        }
+        connection.attached(attached);
+    }
+
+    private void post(Runnable event) {
+        connection
+                .deliveryLoop()
+                .post(
+                        () -> {
+                            if (deferred == null) {
+                                event.run();
+                            } else {
+                                deferred.add(event);
+                            }
+                        });
+    }
+
+    private void release() {
+        List<Runnable> events = deferred;
+        deferred = null;
+        if (events != null) {
+            events.forEach(Runnable::run);
+        }
     }
 
     @Override
@@ -58,16 +93,14 @@ final class LocalClientChannel implements ClientChannel {
     public void send(List<Packet> packets) {
         long bytes = bytes(packets);
         UNDER_WAY.addAndGet(this, bytes);
-        connection
-                .deliveryLoop()
-                .post(
-                        () -> {
-                            connection.fromSession(packets);
-                            long left = UNDER_WAY.addAndGet(this, -bytes);
-                            if (left <= bytesMax && left + bytes > bytesMax) {
-                                connection.writabilityChanged();
-                            }
-                        });
+        post(
+                () -> {
+                    connection.fromSession(packets);
+                    long left = UNDER_WAY.addAndGet(this, -bytes);
+                    if (left <= bytesMax && left + bytes > bytesMax) {
+                        connection.writabilityChanged();
+                    }
+                });
     }
 
     @Override
@@ -78,12 +111,15 @@ final class LocalClientChannel implements ClientChannel {
                         () -> {
                             if (reason == ReasonCode.SESSION_TAKEN_OVER && !connection.isClosed()) {
                                 ConnectFlow flow = connecting;
-                                if (flow != null && flow.publishWithoutSession()) {
+                                if (deferred == null
+                                        && flow != null
+                                        && flow.publishWithoutSession()) {
                                     return;
                                 }
                                 connection.count(NetCount.TAKEOVERS);
                             }
                             connection.close(reason, cause);
+                            release();
                         });
     }
 
@@ -128,12 +164,12 @@ final class LocalClientChannel implements ClientChannel {
 
     @Override
     public void leaderChanged() {
-        connection.deliveryLoop().post(connection::leaderChanged);
+        post(connection::leaderChanged);
     }
 
     @Override
     public void paused() {
-        connection.deliveryLoop().post(connection::sessionPaused);
+        post(connection::sessionPaused);
     }
 
     private static long bytes(List<Packet> packets) {

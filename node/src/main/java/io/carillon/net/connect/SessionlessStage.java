@@ -106,7 +106,7 @@ final class SessionlessStage implements Stage {
         if (refused != null) {
             connection.expel(refused.reason(), refused.cause());
         } else {
-            publish.publish(message);
+            return publish.publish(message, received);
         }
         return true;
     }

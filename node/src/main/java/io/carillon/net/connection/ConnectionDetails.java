@@ -41,6 +41,8 @@ public final class ConnectionDetails {
         Cause cause = gate.recentCause();
         if (gate.isShutFor(ReadGate.Reason.CONNECTING)) {
             reasons.add("reads paused: authentication is in progress");
+        } else if (gate.isShutFor(ReadGate.Reason.AUTHORIZING)) {
+            reasons.add("reads paused: waiting for an authorization source");
         } else if (gate.isShutFor(ReadGate.Reason.SUBSCRIBING)) {
             reasons.add(
                     "reads paused: many of its subscriptions are still propagating to other nodes");

@@ -9,6 +9,8 @@ import io.carillon.admission.Principals;
 import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.source.ClientDecisions;
+import io.carillon.auth.source.Inquiry;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Packet;
@@ -20,6 +22,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.backpressure.PublishPacer;
 import io.carillon.net.backpressure.ReceiveQuota;
+import io.carillon.net.connection.AuthorizationWait;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
@@ -72,6 +75,8 @@ public final class PublishFlow implements AckQueue.Sink {
     private final @Nullable PublishThrottle throttle;
 
     private final @Nullable Resends resends;
+    private final @Nullable ClientDecisions external;
+    private boolean pinned;
     private boolean refusalLogged;
     private boolean failureLogged;
 
@@ -92,6 +97,7 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
+        this.external = ClientDecisions.of(client.identity());
         this.admission = broker.admission();
         this.entry =
                 switch (connection.listener().transport()) {
@@ -119,6 +125,46 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     public void publish(Publish received) {
+        publish(received, received);
+    }
+
+    /**
+     * Returns false if authorization is pending. The stage then gets {@code trigger} again later.
+     */
+    public boolean publish(Publish received, Packet trigger) {
+        PublishRoute route = routes.of(received.message().topic());
+        if (external != null) {
+            route.expire(external.chain().epoch());
+        }
+        Denial denial = route.check(received, admission, entry, client.identity());
+        if (denial != null && denial.equals(Denial.PENDING)) {
+            awaitAuthorization(received, trigger);
+            return false;
+        }
+        handle(received, route, denial);
+        if (pinned) {
+            pinned = false;
+            Objects.requireNonNull(external).pin(null);
+        }
+        return true;
+    }
+
+    private void awaitAuthorization(Publish packet, Packet trigger) {
+        ClientDecisions decisions = Objects.requireNonNull(external);
+        PublishTarget target =
+                new PublishTarget(packet.message().topic(), packet.qos(), packet.retain());
+        pinned = true;
+        new AuthorizationWait<Inquiry>(
+                        connection,
+                        () ->
+                                decisions.inquire(
+                                        client.identity(),
+                                        who -> target.decide(broker.access(), who)),
+                        answers -> decisions.pin(answers.isStale() ? null : answers))
+                .hold(trigger);
+    }
+
+    private void handle(Publish received, PublishRoute route, @Nullable Denial denial) {
         connection.publishReceived();
         if (throttle != null) {
             throttle.published(received.message().bytes());
@@ -127,8 +173,7 @@ public final class PublishFlow implements AckQueue.Sink {
             acks.resending();
         }
         Publish packet = connection.timed(received);
-        PublishRoute route = routes.of(packet.message().topic());
-        Denial denial = route.check(packet, admission, entry, client.identity());
+
         if (denial != null) {
             deny(packet, denial);
             return;

@@ -2,7 +2,6 @@ package io.carillon.net.publish;
 
 import io.carillon.admission.Admission;
 import io.carillon.admission.Denial;
-import io.carillon.admission.PublishCheck;
 import io.carillon.admission.PublishEntry;
 import io.carillon.auth.Identity;
 import io.carillon.loop.OnEventLoop;
@@ -23,6 +22,7 @@ final class PublishRoute {
     // A bit for each QoS and retain flag.
     private int allowed;
     private int denied;
+    private int epoch;
     private @Nullable LiveMatch match;
 
     PublishRoute(Topic topic) {
@@ -48,10 +48,19 @@ final class PublishRoute {
                 admission.check(entry, identity, packet.message(), packet.qos(), packet.retain());
         if (denial == null) {
             allowed |= bit;
-        } else if (denial.check() == PublishCheck.ACL) {
+        } else if (denial.equals(Denial.BY_ACL)) {
             denied |= bit;
         }
         return denial;
+    }
+
+    /** Forgets the decisions of external sources from an earlier epoch. */
+    void expire(int now) {
+        if (epoch != now) {
+            epoch = now;
+            allowed = 0;
+            denied = 0;
+        }
     }
 
     private static int bit(QoS qos, boolean retain) {

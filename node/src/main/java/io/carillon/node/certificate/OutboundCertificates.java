@@ -60,6 +60,9 @@ public final class OutboundCertificates {
     public void watch(CarillonConfig config, Connectors connectors) {
         connectors.listen(() -> Thread.startVirtualThread(() -> follow(connectors))); // reads files
         follow(connectors);
+        config.auth()
+                .sources()
+                .forEach(source -> source.tls().ifPresent(tls -> watch(source.path(), tls)));
         config.auth().webhook().ifPresent(webhook -> watch("auth.http", webhook.service()));
         for (JwtConfig jwt : config.auth().issuers()) {
             if (jwt.keys().orElse(null) instanceof JwtConfig.PublicKeys.Url url) {

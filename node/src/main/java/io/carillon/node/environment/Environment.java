@@ -1,6 +1,7 @@
 package io.carillon.node.environment;
 
 import io.carillon.auth.password.HashPool;
+import io.carillon.auth.source.SourceBackend;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.config.node.IoTransport;
@@ -88,5 +89,10 @@ public interface Environment {
     /** Lets a simulation reach limits that no configuration key can make small enough. */
     default ShardSettings adjust(ShardSettings configured) {
         return configured;
+    }
+
+    /** Lets a simulation replace the service or database of an authentication source. */
+    default Optional<SourceBackend> authBackend(String source) {
+        return Optional.empty();
     }
 }

@@ -20,7 +20,7 @@ public final class ProviderMetrics {
                         .with(
                                 Metric.Kind.GAUGE,
                                 "identity.provider.up",
-                                "1 unless the last request for signing keys, token introspection or the authentication webhook failed",
+                                "1 unless the last request for signing keys, token introspection, the authentication webhook or one of the authSources failed",
                                 status -> status.failure() == null ? 1 : 0),
                 new MeterTable<Duration>("provider", () -> keyAges(providers.get()))
                         .withSeconds(

@@ -153,8 +153,13 @@ final class LocalClients implements LocalLeaderLink.Listener {
             return;
         }
         switch (answer) {
-            case SessionMessage.Attached(_, long attachment, boolean present, boolean durable) -> {
-                Attached attached = new Attached(attachment, present, durable);
+            case SessionMessage.Attached(
+                            _,
+                            long attachment,
+                            boolean present,
+                            boolean durable,
+                            var filters) -> {
+                Attached attached = new Attached(attachment, present, durable, filters);
                 connections.attached(connection, attached);
                 connection.channel().attached(attached);
             }
@@ -200,7 +205,8 @@ final class LocalClients implements LocalLeaderLink.Listener {
                             long number,
                             long attachment,
                             var present,
-                            var durable) -> {
+                            var durable,
+                            _) -> {
                 Attached attached = new Attached(attachment, present, durable);
                 peers.tell(from, new Command(number, new Detach(true, attached.unheardExpiry())));
             }

@@ -95,13 +95,7 @@ final class RemoteClientChannel implements ClientChannel {
     @Override
     @AnyThread
     public void attached(Attached attached) {
-        loop.execute(
-                () ->
-                        remoteClients.attached(
-                                this,
-                                attached.attachment(),
-                                attached.sessionPresent(),
-                                attached.durable()));
+        loop.execute(() -> remoteClients.attached(this, attached));
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ReattachRequest;
 import java.util.Collection;
 import java.util.HashMap;
@@ -190,7 +191,8 @@ final class RemoteClients {
 
     // What shards say; see RemoteClientChannel.
 
-    void attached(RemoteClientChannel channel, long attachment, boolean present, boolean durable) {
+    void attached(RemoteClientChannel channel, Attached answer) {
+        long attachment = answer.attachment();
         channel.attachment = attachment;
         if (channel.gone) {
             // The client never heard of it: its will is not published.
@@ -198,7 +200,12 @@ final class RemoteClients {
         } else {
             tell(
                     channel,
-                    new SessionMessage.Attached(channel.number(), attachment, present, durable));
+                    new SessionMessage.Attached(
+                            channel.number(),
+                            attachment,
+                            answer.sessionPresent(),
+                            answer.durable(),
+                            answer.subscriptions()));
         }
     }
 

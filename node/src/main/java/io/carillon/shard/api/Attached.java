@@ -1,12 +1,20 @@
 package io.carillon.shard.api;
 
+import io.carillon.mqtt.packet.QoS;
+import java.util.Map;
+
 /**
  * A client is attached.
  *
  * @param attachment the number that fences this connection; a later one is higher
  * @param durable true if the session lives in the shard; false if it lives at the connection
+ * @param subscriptions of the resumed session, if external sources have to authorize them
  */
-public record Attached(long attachment, boolean sessionPresent, boolean durable) {
+public record Attached(
+        long attachment, boolean sessionPresent, boolean durable, Map<String, QoS> subscriptions) {
+    public Attached(long attachment, boolean sessionPresent, boolean durable) {
+        this(attachment, sessionPresent, durable, Map.of());
+    }
 
     /**
      * What its client's session expires after, in seconds, if the client never heard of it: at once

@@ -1,5 +1,6 @@
 package io.carillon.shard.lifecycle;
 
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.DisconnectReason;
@@ -22,7 +23,9 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.storage.StorageException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -367,13 +370,25 @@ public final class Attachments {
             }
         }
         client.answered = true;
-        channel.attached(attached);
+        channel.attached(
+                session != null && request.principal().groups().contains(Principal.EXTERNAL)
+                        ? withSubscriptions(attached, session)
+                        : attached);
         presence.connected(client, request.address(), request.caller());
         if (shard.journal().isPaused()) {
             sendAway(client, shard.journal().refusal());
         } else {
             goOnline(client);
         }
+    }
+
+    private static Attached withSubscriptions(Attached attached, DurableSession session) {
+        Map<String, QoS> filters = new TreeMap<>();
+        session.subscriptions()
+                .values()
+                .forEach(each -> filters.put(each.filter().text(), each.options().maximumQos()));
+        return new Attached(
+                attached.attachment(), attached.sessionPresent(), attached.durable(), filters);
     }
 
     private void goOnline(Client client) {

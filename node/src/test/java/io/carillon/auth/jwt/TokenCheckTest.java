@@ -95,7 +95,8 @@ final class TokenCheckTest {
                                                 Optional.empty(),
                                                 JwtConfig.AbsentGroups.NONE,
                                                 Optional.of("https://example.org/publish"),
-                                                Optional.empty()),
+                                                Optional.empty(),
+                                                Map.of()),
                                         new TokenRequirements(
                                                 "auth.jwt.",
                                                 Map.of(),

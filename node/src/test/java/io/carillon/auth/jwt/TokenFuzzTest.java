@@ -60,7 +60,8 @@ class TokenFuzzTest {
                                                             Optional.empty(),
                                                             JwtConfig.AbsentGroups.NONE,
                                                             Optional.of("publish"),
-                                                            Optional.of("subscribe")),
+                                                            Optional.of("subscribe"),
+                                                            Map.of()),
                                                     new TokenRequirements(
                                                             "auth.jwt.",
                                                             Map.of(),

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.auth.acl.RuleSpec;
 import io.carillon.testing.Cost;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,7 +17,8 @@ final class AccessRowsFuzzTest {
         List<String> texts = List.of("a/%c/#", "b");
         List<RuleSpec> rules = List.of(new RuleSpec(true, "all", texts, texts, false, 1, true));
         return Stream.of(
-                new StoredUser(texts, texts, 5, texts, true, "pump", rules).encode(),
+                new StoredUser(texts, texts, 5, texts, true, "pump", rules, Map.of("a", "b"))
+                        .encode(),
                 new StoredGroup(false, "pumps", rules).encode(),
                 new StoredSettings(true, false).encode(),
                 new FileEdit(1, texts, 2).encode());

@@ -52,6 +52,7 @@ final class AccessBench {
     /** Its user is its ID up to the first hyphen. */
     final class Reader {
         final List<Integer> got = new ArrayList<>();
+        final List<Integer> acknowledged = new ArrayList<>();
         boolean stalled;
         private final String id;
         private final boolean clean;
@@ -101,9 +102,26 @@ final class AccessBench {
             return this;
         }
 
+        void publish(int number, String topic) {
+            wire.send(
+                    new Publish(
+                            Message.of(
+                                    Topic.of(topic), ByteBuffer.allocate(4).putInt(number).array()),
+                            QoS.AT_LEAST_ONCE,
+                            false,
+                            false,
+                            number));
+        }
+
+        boolean isOpen() {
+            return wire.isOpen();
+        }
+
         private void poll() {
             while (!stalled && wire.read() instanceof Packet packet) {
-                if (packet instanceof Publish publish) {
+                if (packet instanceof Puback ack) {
+                    acknowledged.add(ack.packetId());
+                } else if (packet instanceof Publish publish) {
                     got.add(ByteBuffer.wrap(publish.message().payload()).getInt());
                     if (publish.qos().acknowledged()) {
                         wire.send(new Puback(publish.packetId()));

@@ -23,6 +23,7 @@ import io.carillon.simulation.random.workload.Bridged;
 import io.carillon.simulation.random.workload.Churn;
 import io.carillon.simulation.random.workload.CompetingStreams;
 import io.carillon.simulation.random.workload.DiskBudget;
+import io.carillon.simulation.random.workload.ExternalClients;
 import io.carillon.simulation.random.workload.Fleet;
 import io.carillon.simulation.random.workload.JobFlow;
 import io.carillon.simulation.random.workload.Jobs;
@@ -108,6 +109,7 @@ final class Run {
         add(Feature.RETAINED, () -> new Retained(run, clients));
         add(Feature.SHARED_GROUPS, () -> new SharedGroups(run, clients));
         add(Feature.FILTERING_ACL, () -> new Sites(run, clients));
+        add(Feature.AUTH_SOURCE, () -> new ExternalClients(run, clients));
         add(Feature.SMALL_QUEUES, () -> LimitedQueues.dropping(run, clients));
         add(Feature.PROTECTED_QUEUES, () -> LimitedQueues.rejecting(run, clients));
         add(Feature.WORK_QUEUE, () -> new Jobs(run, clients));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulated machines and the network between them. */
 public final class SimCluster {
+    public final SimAuthService authService = new SimAuthService();
     final World world;
     private final List<SimNode> nodes = new ArrayList<>();
     private final SimNetwork network;

@@ -1,6 +1,7 @@
 package io.carillon.simulation.world;
 
 import io.carillon.auth.password.HashPool;
+import io.carillon.auth.source.SourceBackend;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.config.node.IoTransport;
@@ -34,6 +35,7 @@ final class SimEnvironment implements Environment {
     final SimNode node;
     final World world;
     final SimPeer peer;
+    private final SimAuthService authService;
     private final RandomGenerator random;
     private final List<SimLoop> loops = new ArrayList<>();
     private final List<SimEventLoop> eventLoops = new ArrayList<>();
@@ -44,6 +46,7 @@ final class SimEnvironment implements Environment {
     SimEnvironment(SimNode node, SimCluster cluster) {
         this.node = node;
         world = cluster.world;
+        authService = cluster.authService;
         random = new SplittableRandom(world.random().nextLong());
         background = startLoop("background");
         peer = new SimPeer(this, cluster);
@@ -206,5 +209,10 @@ final class SimEnvironment implements Environment {
     @Override
     public ClusterEnvironment cluster() {
         return peer;
+    }
+
+    @Override
+    public Optional<SourceBackend> authBackend(String source) {
+        return Optional.of(authService.backend(world));
     }
 }

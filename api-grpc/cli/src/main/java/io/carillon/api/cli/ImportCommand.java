@@ -89,7 +89,8 @@ final class ImportCommand {
     void emqx(
             @Parameters(
                             paramLabel = "FILE",
-                            description = "The .tar.gz of EMQX 5, or the .json of 4.3 and 4.4.")
+                            description =
+                                    "The .tar.gz or emqx.conf of EMQX 5, or the .json of 4.3 and 4.4.")
                     Path file,
             @Mixin Steps steps) {
         run(EmqxImport.read(file, steps.ignored), steps);

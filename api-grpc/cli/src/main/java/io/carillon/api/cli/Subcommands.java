@@ -44,6 +44,7 @@ final class Subcommands {
         ALL.put("cert", CertCommand::new);
         ALL.put("audit", AuditCommand::new);
         ALL.put("acl", AclCommand::new);
+        ALL.put("auth-source", AuthSourceCommand::new);
         ALL.put("group", GroupCommand::new);
         ALL.put("access", AccessCommand::new);
         ALL.put(BACKUP, BackupCommand::new);

@@ -26,6 +26,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -147,21 +148,32 @@ final class UserCommand {
                             description = "A note for operators.")
                     String description,
             @Option(
+                            names = "--attribute",
+                            paramLabel = "NAME=VALUE",
+                            description = "A client attribute for rules; may be repeated.")
+                    @Nullable Map<String, String> attributes,
+            @Option(
                             names = "--stored",
                             description =
-                                    "Use the metadata store even if auth.passwords.file is set. Implied by --generate, --no-password, --group and --description.")
+                                    "Use the metadata store even if auth.passwords.file is set. Implied by --generate, --no-password, --group, --attribute and --description.")
                     boolean stored) {
         if (generate && noPassword) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS, "give either --generate or --no-password");
         }
-        if (stored || generate || noPassword || groups != null || !description.isEmpty()) {
+        if (stored
+                || generate
+                || noPassword
+                || attributes != null
+                || groups != null
+                || !description.isEmpty()) {
             PutUserRequest.Builder created =
                     PutUserRequest.newBuilder()
                             .setName(name)
                             .setScram(scram)
                             .setGenerateSecret(generate)
                             .setDescription(description)
+                            .putAllAttributes(Objects.requireNonNullElse(attributes, Map.of()))
                             .addAllGroups(Objects.requireNonNullElse(groups, List.of()));
             if (!generate && !noPassword) {
                 created.setPassword(PasswordInput.readText(name));
@@ -232,7 +244,9 @@ final class UserCommand {
                 "enabled");
     }
 
-    @Command(description = "Changes a user's groups or description, or ends a password overlap.")
+    @Command(
+            description =
+                    "Changes a user's groups, attributes or description, or ends a password overlap.")
     void update(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--add-group", paramLabel = "GROUP", description = "May be repeated.")
@@ -247,6 +261,12 @@ final class UserCommand {
                             paramLabel = "TEXT",
                             description = "A note for operators.")
                     @Nullable String description,
+            @Option(
+                            names = "--attribute",
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "Set a client attribute, or remove it with an empty value; may be repeated.")
+                    @Nullable Map<String, String> attributes,
             @Option(names = "--end-overlap", description = "Invalidate the old password now.")
                     boolean endOverlap,
             @Mixin DryRun dryRun) {
@@ -254,6 +274,7 @@ final class UserCommand {
                 UpdateUserRequest.newBuilder()
                         .setName(name)
                         .setEndOverlap(endOverlap)
+                        .putAllAttributes(Objects.requireNonNullElse(attributes, Map.of()))
                         .addAllAddGroups(Objects.requireNonNullElse(added, List.of()))
                         .addAllRemoveGroups(Objects.requireNonNullElse(removed, List.of()));
         change(

@@ -21,6 +21,7 @@ import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimAuthService;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,12 @@ public final class Client {
                 options.version,
                 attempt.cleanStart ? "with a clean start" : "to resume",
                 attempt.will == null ? "" : attempt.will);
-        attempt.send(options.connect(id, attempt.cleanStart, run.plan.hasUsers(), attempt.will));
+        attempt.send(
+                options.connect(
+                        id,
+                        attempt.cleanStart,
+                        run.plan.hasUsers() || options.user.equals(SimAuthService.USER),
+                        attempt.will));
         run.world.in(
                 options.connectTimeoutMillis,
                 () -> {

@@ -29,6 +29,8 @@ public enum Feature {
     ACL(30, 2),
     /** An ACL file that grants subscriptions wider than the permissions. */
     FILTERING_ACL(20, 4),
+    /** A service that authenticates and authorizes some clients, and is at times slow or down. */
+    AUTH_SOURCE(20, 4),
     /** Queues that outgrow their share of 64 MiB. */
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */

@@ -15,6 +15,7 @@ import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.world.SimAuthService;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimOperator;
 import java.util.ArrayList;
@@ -73,6 +74,7 @@ public final class Permissions implements Workload {
             clients.all().stream()
                     .map(client -> client.options.user)
                     .distinct()
+                    .filter(user -> !user.equals(SimAuthService.USER))
                     .forEach(user -> run.await(() -> put(user)));
             run.world.pass(1_000);
         }

@@ -25,6 +25,7 @@ record UserCalls(Channel channel) {
                     "description",
                     "disabled",
                     "groups",
+                    "attributes",
                     "rules",
                     "password",
                     "passwordHashes",

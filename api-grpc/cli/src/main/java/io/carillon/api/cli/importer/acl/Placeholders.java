@@ -17,7 +17,8 @@ public final class Placeholders {
     /** EMQX 5. */
     public static final Pattern BRACES = Pattern.compile("\\$\\{[^}]{0,256}}");
 
-    private static final Pattern OURS = Pattern.compile("%[uc]|\\$\\{username}|\\$\\{clientid}");
+    private static final Pattern OURS =
+            Pattern.compile("%[uc]|\\$\\{username}|\\$\\{clientid}|\\$\\{attr\\.[\\w-]{1,64}}");
 
     private Placeholders() {}
 

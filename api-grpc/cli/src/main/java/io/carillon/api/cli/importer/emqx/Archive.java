@@ -3,6 +3,7 @@ package io.carillon.api.cli.importer.emqx;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -17,16 +18,20 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.SourceFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -42,7 +47,36 @@ final class Archive {
     private final Map<String, byte[]> tables = new TreeMap<>();
     private JsonObject config = new JsonObject();
 
+    private boolean configFile;
+
     private Archive() {}
+
+    /** A configuration file instead of an export, with the ACL file that lies beside it. */
+    static Archive ofConfig(Path file) throws IOException {
+        Archive archive = new Archive();
+        archive.configFile = true;
+        archive.config = hocon(SourceFiles.text(file), String.valueOf(file.getFileName()));
+        if (Stream.of("authentication", "authorization", "listeners")
+                .noneMatch(archive.config::has)) {
+            throw new IOException("it has neither authentication, authorization nor listeners");
+        }
+        JsonObject authorization = Json.object(archive.config, "authorization");
+        if (!authorization.has("sources") && Files.exists(file.resolveSibling("acl.conf"))) {
+            authorization.add("sources", JsonParser.parseString("[{type: file, path: acl.conf}]"));
+            archive.config.add("authorization", authorization);
+        }
+        for (JsonObject source : Json.objects(authorization, "sources")) {
+            Path rules = file.resolveSibling(Json.text(source, "path").replaceFirst(".*/", ""));
+            if (!source.has("rules") && Files.isRegularFile(rules)) {
+                source.addProperty("rules", SourceFiles.text(rules));
+            }
+        }
+        return archive;
+    }
+
+    boolean isConfigFile() {
+        return configFile;
+    }
 
     static Archive read(InputStream gzip) throws IOException {
         Archive archive = new Archive();
@@ -60,7 +94,7 @@ final class Archive {
                 if (table.matches()) {
                     archive.tables.put(table.group(1), tar.readAllBytes());
                 } else if (entry.getName().matches("([^/]*/)?cluster\\.hocon")) {
-                    archive.config = hocon(new String(tar.readAllBytes(), UTF_8));
+                    archive.config = hocon(new String(tar.readAllBytes(), UTF_8), "cluster.hocon");
                 }
                 described |= entry.getName().endsWith("META.hocon");
             }
@@ -71,13 +105,13 @@ final class Archive {
         return archive;
     }
 
-    private static JsonObject hocon(String text) throws IOException {
+    private static JsonObject hocon(String text, String name) throws IOException {
         try {
             Config parsed =
                     ConfigFactory.parseString(
                             text,
                             ConfigParseOptions.defaults()
-                                    .setOriginDescription("cluster.hocon")
+                                    .setOriginDescription(name)
                                     .setIncluder(new NoIncludes()));
             return Json.parse(
                     parsed.resolve(ConfigResolveOptions.noSystem())

@@ -24,23 +24,35 @@ final class Authentication {
                         : Json.objects(config, "authentication");
         Optional<JsonObject> builtIn = Optional.empty();
         List<String> earlier = new ArrayList<>();
+        List<String> order = new ArrayList<>();
         for (JsonObject each : chain) {
             String name = Json.text(each, "mechanism") + ":" + Json.text(each, "backend");
             boolean enabled = Json.flag(each, "enable", true);
             if (enabled) {
                 plan.settings().put("auth.allowAnonymous", false);
             }
+            Optional<String> source =
+                    enabled ? ExternalSource.authenticator(each, plan) : Optional.empty();
             if (name.equals("password_based:built_in_database")) {
                 builtIn = Optional.of(each);
                 if (enabled) {
                     classify(each, earlier, plan.restrictions());
+                    order.add("password");
                 }
+            } else if (source.isPresent()) {
+                refuseAfter(earlier, name, plan.restrictions());
+                order.add(source.get());
+                plan.settings().put("auth.order", List.copyOf(order));
+                // As in EMQX, a certificate does not replace the login, and superusers bypass the
+                // file.
+                plan.settings().put("auth.certificate.userName", "none");
+                plan.settings().put("acl.order", List.of("file"));
             } else if (enabled) {
                 plan.findings()
                         .dropped(
                                 "authenticator",
                                 name,
-                                "its clients can't log in until you set up auth.jwt or auth.http");
+                                "its clients can't log in until you set up auth.jwt or authSources");
                 // These two pass on a client that sends a plain password.
                 if (!name.startsWith("jwt:") && !name.startsWith("scram:")) {
                     earlier.add(name);
@@ -95,11 +107,17 @@ final class Authentication {
             restrictions.refuse(
                     "authentication.precondition", "limits who may log in, and has no equivalent");
         }
+        refuseAfter(earlier, "the built-in database", restrictions);
+    }
+
+    private static void refuseAfter(List<String> earlier, String later, Restrictions restrictions) {
         if (!earlier.isEmpty()) {
             restrictions.refuse(
                     "authentication",
                     String.join(", ", earlier)
-                            + " precedes the built-in database and may reject or restrict its users");
+                            + " precedes "
+                            + later
+                            + " and may reject or restrict its users");
         }
     }
 }

@@ -8,19 +8,27 @@ import io.carillon.api.cli.importer.Restrictions;
 import io.carillon.api.cli.importer.acl.AccessRule;
 import io.carillon.api.cli.importer.acl.AccessRule.Action;
 import io.carillon.api.cli.importer.acl.Who;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The access rules of EMQX 5: its sources in their order, then what {@code no_match} says. */
 final class Authorization {
     private final RuleList rules;
     private final Findings findings;
     private final Restrictions restrictions;
+    private final ImportPlan plan;
+
+    /** The entries of {@code acl.order}. All local rules are in one file. */
+    private final List<String> order = new ArrayList<>();
 
     Authorization(RuleList rules, ImportPlan plan) {
         this.rules = rules;
+        this.plan = plan;
         this.findings = plan.findings();
         this.restrictions = plan.restrictions();
     }
@@ -30,7 +38,11 @@ final class Authorization {
         List<Term> table = archive.take("emqx_acl");
         classify(config);
         superusers.forEach(user -> rules.allowAll(Who.ofUser(user)));
-        if (config.isEmpty() && table.isEmpty()) {
+        boolean usesShippedFile =
+                archive.isConfigFile()
+                        && !config.has("sources")
+                        && List.of("", "allow").contains(Json.text(config, "no_match"));
+        if (usesShippedFile || (config.isEmpty() && table.isEmpty())) {
             rules.addShippedRules();
             return;
         }
@@ -50,12 +62,28 @@ final class Authorization {
         }
         for (JsonObject source : Json.objects(config, "sources")) {
             if (whole && Json.flag(source, "enable", true)) {
-                whole = addSource(source, table);
+                whole = addSource(source, table, Json.object(config, "cache"));
             } else if (!whole) {
                 findings.dropped(
                         "rule source",
                         Json.text(source, "type"),
                         "follows a source that is left out, and might allow what that denies");
+            }
+        }
+        if (order.stream().anyMatch(name -> !name.equals("file"))) {
+            plan.settings()
+                    .put(
+                            "acl.order",
+                            Stream.concat(order.stream(), Stream.of("file")).distinct().toList());
+            if (!order.getFirst().equals("file")) {
+                superusers.forEach(
+                        user ->
+                                findings.loses(
+                                        "user",
+                                        user,
+                                        "is a superuser, but "
+                                                + order.getFirst()
+                                                + " is asked first; put file first in acl.order"));
             }
         }
         if (List.of("", "allow").contains(Json.text(config, "no_match"))) {
@@ -70,7 +98,7 @@ final class Authorization {
         }
     }
 
-    /** The caches are irrelevant, and so is {@code include_mountpoint}: mountpoints are refused. */
+    /** {@code include_mountpoint} is irrelevant: mountpoints are refused. */
     private void classify(JsonObject config) {
         restrictions.requireKnown(
                 config,
@@ -88,11 +116,29 @@ final class Authorization {
     }
 
     /** False if the export does not have its rules. */
-    private boolean addSource(JsonObject source, List<Term> table) {
+    private boolean addSource(JsonObject source, List<Term> table, JsonObject cache) {
         String type = Json.text(source, "type");
+        if (List.of("http", "postgresql").contains(type) && rules.hasCatchAll()) {
+            findings.dropped(
+                    "rule source",
+                    type,
+                    "follows a rule for all clients and topics; remove that rule and import again");
+            return false;
+        }
+        Optional<String> external = ExternalSource.authorizer(source, cache, plan);
+        if (external.isPresent()) {
+            order.add(external.get());
+            return true;
+        }
         if (type.equals("built_in_database") || type.equals("file")) {
             restrictions.requireKnown(
                     source, "authorization.sources.", "type enable rules path max_rules");
+            if (order.contains("file") && !order.getLast().equals("file")) {
+                restrictions.refuse(
+                        "authorization.sources",
+                        "local rules on both sides of an external source would all precede it");
+            }
+            order.add("file");
         }
         if (type.equals("built_in_database")) {
             addTable(table);

@@ -38,6 +38,13 @@ public final class EmqxImport {
         try {
             if (bytes.remaining() > 2 && bytes.getShort(0) == GZIP) {
                 translate(Archive.read(content.newInput()), plan);
+            } else if (name.endsWith(".conf") || name.endsWith(".hocon")) {
+                translate(Archive.ofConfig(Path.of(name)), plan);
+                plan.findings()
+                        .gains(
+                                "setting",
+                                "EMQX_*",
+                                "environment variables, dashboard changes and the built-in database are not in this file");
             } else {
                 JsonExport.translate(Json.parse(TextFile.decode(content.toByteArray())), plan);
             }
@@ -94,6 +101,6 @@ public final class EmqxImport {
                 name
                         + " can't be read as an export of EMQX: "
                         + cause
-                        + "; specify the file written by 'emqx ctl data export'");
+                        + "; specify the file written by 'emqx ctl data export', or EMQX 5's emqx.conf");
     }
 }

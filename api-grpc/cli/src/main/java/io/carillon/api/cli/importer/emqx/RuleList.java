@@ -21,6 +21,7 @@ final class RuleList {
     private final Findings findings;
     private final Pattern placeholders;
     private final AclYaml acl;
+    private boolean hasCatchAll;
 
     RuleList(ImportPlan plan, Pattern placeholders) {
         this.plan = plan;
@@ -95,6 +96,7 @@ final class RuleList {
                             && !literal
                             && given.options().isEmpty()
                             && (given.filter() == null || given.filter().equals("#"));
+            hasCatchAll |= catchAll;
             add(catchAll ? given.asDefault() : given.withWho(who), literal);
         }
     }
@@ -105,6 +107,10 @@ final class RuleList {
             addWithDelivery(rule);
         } else if (!literal && filter.startsWith("eq ")) {
             add(rule.withFilter(filter.substring("eq ".length())), true);
+        } else if (!literal
+                && placeholders.equals(Placeholders.BRACES)
+                && filter.contains("${client_attrs.")) {
+            add(rule.withFilter(filter.replace("${client_attrs.", "${attr.")), false);
         } else if (filter.startsWith("$queue/")) {
             add(rule.withFilter("$share/" + filter), literal);
         } else if (rule.allows() && filter.startsWith("$share/")) {
@@ -149,6 +155,10 @@ final class RuleList {
                         "these topics are also withheld from wider subscriptions");
             }
         }
+    }
+
+    boolean hasCatchAll() {
+        return hasCatchAll;
     }
 
     void finish() {

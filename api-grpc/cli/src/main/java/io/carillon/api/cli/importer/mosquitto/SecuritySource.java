@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** A file or plugin that authenticates or authorizes clients. */
 record SecuritySource(Kind kind, Path file) {
-    /** {@code UNKNOWN} is a plugin that the importer can't read. */
+    /** {@code UNKNOWN} is a plugin without a file that the importer reads. */
     enum Kind {
         PASSWORDS,
         ACL,
@@ -85,6 +85,11 @@ record SecuritySource(Kind kind, Path file) {
                             plugin.path(),
                             "does not control access; its function and its data are not imported");
             return Optional.empty();
+        }
+        GoAuthPlugin goAuth = new GoAuthPlugin(plugin, plan);
+        if (goAuth.isSupported()) {
+            goAuth.translate(conf);
+            return Optional.of(new SecuritySource(Kind.UNKNOWN, Path.of("")));
         }
         return Optional.of(
                 switch (library(plugin)) {

@@ -1,4 +1,4 @@
-package io.carillon.config.sink;
+package io.carillon.config.remote;
 
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Masking;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param example of what it takes
  */
-record TargetUrl(List<String> schemes, String example) implements ValueType<URI> {
+public record TargetUrl(List<String> schemes, String example) implements ValueType<URI> {
     private static final Pattern SECRET =
             Pattern.compile("(?i)://[^/]*:[^/]*@|[?&](ssl)?password=");
     private static final String HOST = "([\\w.-]+|\\[[^]]+])(:\\d{1,5})?";
@@ -24,7 +24,7 @@ record TargetUrl(List<String> schemes, String example) implements ValueType<URI>
     public URI parse(String text) throws InvalidValue {
         if (SECRET.matcher(text).find()) {
             throw new InvalidValue(
-                    "the URL contains a password, which would be displayed unmasked; use the sink's password or"
+                    "the URL contains a password, which would be displayed unmasked; use password or"
                             + " passwordFile");
         }
         try {

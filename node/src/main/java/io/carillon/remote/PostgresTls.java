@@ -1,8 +1,7 @@
-package io.carillon.sink.postgres;
+package io.carillon.remote;
 
 import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.pem.KeyPassword;
-import io.carillon.remote.RemoteFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public final class PostgresTls extends WrappedFactory {
         return Optional.ofNullable(settings.getProperty(name)).map(Path::of);
     }
 
-    static void configure(RemoteTlsConfig tls, Properties settings) {
+    public static void configure(RemoteTlsConfig tls, Properties settings) {
         settings.setProperty("sslfactory", PostgresTls.class.getName());
         settings.setProperty("sslmode", tls.verifyHost() ? "verify-full" : "verify-ca");
         tls.ca().ifPresent(file -> settings.setProperty(CA, file.toString()));

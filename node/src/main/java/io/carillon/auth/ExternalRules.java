@@ -1,0 +1,32 @@
+package io.carillon.auth;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a client's authorization that services and databases decide. Answers from memory. */
+@AnyThread
+public interface ExternalRules {
+    /**
+     * Null if no source has an opinion. A permission by rule is a grant; one by default also needs
+     * the local ACL's.
+     *
+     * @param file the decision of the client's ACL file, or null
+     */
+    @Nullable AccessDecision decide(
+            Identity client, Operation operation, @Nullable AccessDecision file);
+
+    /** Whether a source may allow what no local rule does. */
+    boolean grantsTopics();
+
+    /**
+     * Whether the ACL file is one source among the others, whose deny rules do not override them.
+     */
+    boolean ordersFile();
+
+    /** The subscriptions of a connected client to that pattern. */
+    default List<TopicFilter> subscriptionsTo(String pattern) {
+        return List.of();
+    }
+}

@@ -1,0 +1,24 @@
+package io.carillon.auth;
+
+import io.carillon.loop.AnyThread;
+import org.jspecify.annotations.Nullable;
+
+/** What a source has returned about topics: one verdict, or a list of rules. Immutable. */
+@AnyThread
+@FunctionalInterface
+public interface SourceRules {
+    SourceRules NONE = (_, _) -> null;
+
+    /** Null for no opinion. */
+    @Nullable AccessDecision decide(Identity client, Operation operation);
+
+    /** Its size in cache entries. */
+    default int weight() {
+        return 1;
+    }
+
+    static SourceRules always(boolean allowed, String by) {
+        AccessDecision decision = new AccessDecision(allowed, by);
+        return (_, _) -> decision;
+    }
+}

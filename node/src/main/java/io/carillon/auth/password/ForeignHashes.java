@@ -1,0 +1,98 @@
+package io.carillon.auth.password;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.config.auth.HashLayout;
+import io.carillon.loop.AnyThread;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Verifies passwords against the hashes in another application's database. */
+@AnyThread
+public final class ForeignHashes {
+    /** The formats of mosquitto-go-auth and Django. */
+    private static final Pattern PBKDF2 =
+            Pattern.compile("(PBKDF2\\$|pbkdf2_)sha(1|256|512)\\$(\\d+)\\$([^$]+)\\$([\\w+/=]+)");
+
+    private static final int ITERATIONS_MAX = 2_000_000;
+    private static final int HASH_BYTES_MIN = 16;
+
+    private ForeignHashes() {}
+
+    /** May take seconds of CPU. Throws if the hash does not have that layout. */
+    public static boolean matches(HashLayout layout, String hash, String salt, byte[] password)
+            throws PasswordFileException {
+        String digest = layout.algorithm().digest;
+        return switch (layout.algorithm()) {
+            case AUTO -> matchesSelfDescribing(layout, hash.strip(), password);
+            case PLAIN ->
+                    !hash.isEmpty()
+                            && MessageDigest.isEqual(
+                                    salted(layout, salt, password), hash.getBytes(UTF_8));
+            case MD5, SHA1, SHA256, SHA512 ->
+                    MessageDigest.isEqual(
+                            decode(hash), Digests.digest(digest, salted(layout, salt, password)));
+            case PBKDF2_SHA1, PBKDF2_SHA256, PBKDF2_SHA512 ->
+                    matchesPbkdf2(
+                            digest,
+                            password,
+                            salt.getBytes(UTF_8),
+                            layout.iterations(),
+                            decode(hash));
+        };
+    }
+
+    private static boolean matchesSelfDescribing(HashLayout layout, String hash, byte[] password)
+            throws PasswordFileException {
+        Matcher parts = PBKDF2.matcher(hash);
+        if (parts.matches()) {
+            byte[] salt =
+                    hash.startsWith("PBKDF2") && layout.base64Salt()
+                            ? Fields.bytes(parts.group(4), 1, 1_024)
+                            : parts.group(4).getBytes(UTF_8);
+            return matchesPbkdf2(
+                    "SHA-" + parts.group(2),
+                    password,
+                    salt,
+                    Fields.cost("the number of iterations", parts.group(3), 1, ITERATIONS_MAX),
+                    Fields.bytes(parts.group(5), HASH_BYTES_MIN, 1_024));
+        }
+        if (!hash.contains("$")) {
+            throw new PasswordFileException(
+                    "the hash does not name its algorithm; set postgres.hash");
+        }
+        return PasswordHash.parse(hash).matches(password);
+    }
+
+    /** The blocks of a longer key are independent, so the first proves the password. */
+    private static boolean matchesPbkdf2(
+            String digest, byte[] password, byte[] salt, int iterations, byte[] hash) {
+        byte[] block = Digests.pbkdf2(digest, password, salt, iterations);
+        int length = Math.min(block.length, hash.length);
+        return MessageDigest.isEqual(Arrays.copyOf(block, length), Arrays.copyOf(hash, length));
+    }
+
+    private static byte[] salted(HashLayout layout, String salt, byte[] password) {
+        byte[] bytes = salt.getBytes(UTF_8);
+        ByteBuffer both = ByteBuffer.allocate(bytes.length + password.length);
+        return switch (layout.saltPosition()) {
+            case PREFIX -> both.put(bytes).put(password).array();
+            case SUFFIX -> both.put(password).put(bytes).array();
+            case NONE -> password;
+        };
+    }
+
+    /** Hexadecimal, bytea or Base64. */
+    private static byte[] decode(String hash) throws PasswordFileException {
+        String text = hash.strip().replaceFirst("^\\\\x", "");
+        return text.length() >= 2 * HASH_BYTES_MIN
+                        && text.length() % 2 == 0
+                        && text.chars().allMatch(HexFormat::isHexDigit)
+                ? HexFormat.of().parseHex(text)
+                : Fields.bytes(text, HASH_BYTES_MIN, 1_024);
+    }
+}

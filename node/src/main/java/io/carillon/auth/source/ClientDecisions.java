@@ -1,0 +1,231 @@
+package io.carillon.auth.source;
+
+import io.carillon.auth.AccessDecision;
+import io.carillon.auth.AuthException;
+import io.carillon.auth.ExternalRules;
+import io.carillon.auth.Identity;
+import io.carillon.auth.Login;
+import io.carillon.auth.Operation;
+import io.carillon.auth.SourceRules;
+import io.carillon.config.auth.SourceConfig;
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.TopicSets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sources have decided for one connection. Its event loop changes it; any thread reads it.
+ */
+@AnyThread
+public final class ClientDecisions implements ExternalRules {
+    /** A subscription with the answers that decide its deliveries. */
+    public record Subscribed(TopicFilter filter, QoS qos, Inquiry answers) {}
+
+    /** The answer of a source by its position; null if it has not been asked. */
+    interface Answers {
+        @Nullable SourceRules of(int source);
+    }
+
+    private final SourceChain chain;
+    private final Login login;
+    private final int invalidationsAtLogin;
+    private final @Nullable SourceProof proof;
+    private final Map<String, Subscribed> subscriptions = new ConcurrentHashMap<>(2);
+    private volatile @Nullable Inquiry pinned;
+
+    ClientDecisions(SourceChain chain, Login login, Identity client) {
+        this.chain = chain;
+        invalidationsAtLogin = chain.invalidations();
+        this.login = login.withPassword(null);
+        proof = client.proof() instanceof SourceProof own ? own : null;
+    }
+
+    public static @Nullable ClientDecisions of(Identity client) {
+        return client.external() instanceof ClientDecisions own ? own : null;
+    }
+
+    /** Runs a check, and asks the sources that it needs. Fails if one is unavailable. */
+    public CompletableFuture<Inquiry> inquire(
+            Identity client, Function<Identity, AccessDecision> check) {
+        return new Inquiry(this).run(client, check);
+    }
+
+    /** Uses these answers for the message that waited for them; null releases them. */
+    public void pin(@Nullable Inquiry answers) {
+        pinned = answers;
+    }
+
+    /** By the text of the filter. */
+    public Map<String, Subscribed> subscriptions() {
+        return subscriptions;
+    }
+
+    public int invalidationsAtLogin() {
+        return invalidationsAtLogin;
+    }
+
+    public SourceChain chain() {
+        return chain;
+    }
+
+    @Override
+    public @Nullable AccessDecision decide(
+            Identity client, Operation operation, @Nullable AccessDecision file) {
+        if (operation instanceof Operation.Receive) {
+            return receive(client, operation, file);
+        }
+        Subscribed held =
+                operation instanceof Operation.Subscribe request
+                        ? subscriptions.get(request.filter().text())
+                        : null;
+        if (held != null) {
+            return evaluate(client, operation, file, held.answers()::answer);
+        }
+        Inquiry current = pinned;
+        return evaluate(
+                client,
+                operation,
+                file,
+                current != null && current.isAbout(operation)
+                        ? current::answer
+                        : source ->
+                                chain.sources().get(source).cachedRules(values(client, operation)));
+    }
+
+    /** No source is asked about a delivery: the answers about the matching subscriptions decide. */
+    private @Nullable AccessDecision receive(
+            Identity client, Operation operation, @Nullable AccessDecision file) {
+        String topic = operation.pattern();
+        Subscribed exact = subscriptions.get(topic);
+        AccessDecision best =
+                evaluate(
+                        client,
+                        operation,
+                        file,
+                        exact == null ? _ -> null : exact.answers()::answer);
+        for (Subscribed each : subscriptions.values()) {
+            if (best != null && best.allowed()) {
+                break;
+            }
+            if (TopicSets.matches(each.filter().pattern(), topic)) {
+                AccessDecision next = evaluate(client, operation, file, each.answers()::answer);
+                if (best != null || (next != null && next.allowed())) {
+                    best = next;
+                }
+            }
+        }
+        return best != null && best.isPending()
+                ? new AccessDecision(
+                        false,
+                        "the authSources have not authorized a subscription to "
+                                + topic
+                                + " on this connection")
+                : best;
+    }
+
+    /** The first opinion decides: that of the login, then those of the chain. */
+    @Nullable AccessDecision evaluate(
+            Identity client, Operation operation, @Nullable AccessDecision file, Answers answers) {
+        AccessDecision decision =
+                proof == null || proof.rules() == null
+                        ? null
+                        : weigh(proof.source(), proof.rules().decide(client, operation));
+        List<AuthSource> sources = chain.sources();
+        for (int i = 0; decision == null && i < sources.size(); i++) {
+            if (i == chain.filePosition() && file != null && file.isByRule()) {
+                return file;
+            }
+            SourceConfig source = sources.get(i).config();
+            if (isAuthorizedBy(sources.get(i))) {
+                SourceRules rules = answers.of(i);
+                decision =
+                        rules == null
+                                ? AccessDecision.pending(source.path() + " has no cached decision")
+                                : weigh(source, rules.decide(client, operation));
+            }
+        }
+        return decision;
+    }
+
+    private static @Nullable AccessDecision weigh(
+            SourceConfig source, @Nullable AccessDecision decision) {
+        if (decision == null || (!decision.allowed() && source.passesDenials())) {
+            return null;
+        }
+        return decision.allowed() && !source.grantsTopics()
+                ? AccessDecision.byDefault(true, decision::by)
+                : decision;
+    }
+
+    private boolean isAuthorizedBy(AuthSource source) {
+        SourceConfig config = source.config();
+        return source.authorizes()
+                && (!config.ownClientsOnly()
+                        || (proof != null && proof.source().name().equals(config.name())));
+    }
+
+    /** Sources see the authenticated name and the final client ID, not those of CONNECT. */
+    RequestValues values(Identity client, Operation operation) {
+        return new RequestValues(
+                new Login(
+                        client.clientId(),
+                        client.userName(),
+                        null,
+                        login.certificate(),
+                        login.certifiedName(),
+                        null,
+                        null,
+                        login.address(),
+                        login.localAddress(),
+                        client.listener()),
+                client.attributes(),
+                operation,
+                false);
+    }
+
+    boolean isNeeded() {
+        return (proof != null && proof.rules() != null)
+                || chain.sources().stream().anyMatch(this::isAuthorizedBy);
+    }
+
+    @Override
+    public boolean grantsTopics() {
+        return (proof != null && proof.rules() != null && proof.source().grantsTopics())
+                || chain.sources().stream()
+                        .anyMatch(each -> each.config().grantsTopics() && isAuthorizedBy(each));
+    }
+
+    @Override
+    public boolean ordersFile() {
+        return chain.filePosition() >= 0;
+    }
+
+    @Override
+    public List<TopicFilter> subscriptionsTo(String pattern) {
+        return subscriptions.values().stream()
+                .map(Subscribed::filter)
+                .filter(each -> each.pattern().equals(pattern))
+                .toList();
+    }
+
+    /**
+     * For operators: the decision once the sources have been asked. It stays pending if one is
+     * unavailable.
+     */
+    public static CompletableFuture<AccessDecision> resolve(
+            Identity client, Function<Identity, AccessDecision> check) {
+        ClientDecisions own = of(client);
+        return own == null
+                ? CompletableFuture.completedFuture(check.apply(client))
+                : own.inquire(client, check)
+                        .thenApply(Inquiry::decision)
+                        .exceptionally(
+                                error -> AccessDecision.pending(AuthException.describe(error)));
+    }
+}

@@ -1,0 +1,71 @@
+package io.carillon.config.auth;
+
+import io.carillon.config.remote.RemoteTlsConfig;
+import io.carillon.config.schema.BindAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An HTTP service or database that authenticates clients, authorizes topics, or both.
+ *
+ * @param grantsTopics false if it can only restrict what the local ACL allows
+ * @param ownClientsOnly whether it authorizes only the clients that it has authenticated
+ * @param passesDenials whether the next source gets what this one denies
+ */
+public record SourceConfig(
+        String name,
+        Backend backend,
+        Optional<RemoteTlsConfig> tls,
+        long timeoutMillis,
+        int callsMax,
+        long loginCacheMillis,
+        long aclCacheMillis,
+        int cacheEntriesMax,
+        boolean grantsTopics,
+        boolean ownClientsOnly,
+        boolean passesDenials) {
+    /** The requests of a source. */
+    public sealed interface Backend permits HttpSourceConfig, PostgresSourceConfig {
+        /** The placeholders of its login; empty if it authenticates no clients. */
+        Optional<List<String>> loginFields();
+
+        /** The placeholders that only the check for superusers may add. */
+        List<String> superuserFields();
+
+        /** The placeholders of its authorization; empty if it has none. */
+        Optional<List<String>> aclFields();
+
+        Optional<Path> secretFile();
+    }
+
+    public String path() {
+        return SourceKeys.NAME + "." + name;
+    }
+
+    public boolean authenticates() {
+        return backend.loginFields().isPresent();
+    }
+
+    public boolean authorizes() {
+        return backend.aclFields().isPresent();
+    }
+
+    /** Whether it is on another host, without TLS that verifies that host. */
+    public boolean isUnprotected() {
+        return switch (backend) {
+            case HttpSourceConfig http ->
+                    http.requests().anyMatch(HttpSourceConfig.Request::isPlaintextToAnotherHost);
+            case PostgresSourceConfig postgres ->
+                    tls.isEmpty()
+                            && !postgres.url().toString().contains("sslmode=verify")
+                            && (postgres.url().getHost() == null
+                                    || !new BindAddress(
+                                                    postgres.url()
+                                                            .getHost()
+                                                            .replaceAll("[\\[\\]]", ""),
+                                                    0)
+                                            .isLoopback());
+        };
+    }
+}

@@ -1,0 +1,266 @@
+package io.carillon.net.connect;
+
+import io.carillon.auth.Identity;
+import io.carillon.auth.source.ClientDecisions;
+import io.carillon.auth.source.ClientDecisions.Subscribed;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.net.connection.AuthorizationWait;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.Timeouts;
+import io.carillon.net.publish.PublishTarget;
+import io.carillon.net.subscribe.SessionLink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the answers of external sources for the subscriptions and the will of a connected client.
+ */
+@OnEventLoop
+final class ExternalSubscriptions extends Timeouts.Entry {
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The answers for removed subscriptions, whose messages may still be queued. */
+    private static final int REMOVED_MAX = 32;
+
+    private record Unanswered(int packetId, List<String> filters) {}
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final Client client;
+    private final ClientDecisions decisions;
+    private final SessionLink session;
+    private final Runnable willDenied;
+    private final List<Unanswered> unanswered = new ArrayList<>();
+    private final Set<String> unconfirmed = new HashSet<>();
+    private final SequencedSet<String> removed = new LinkedHashSet<>();
+    private @Nullable PublishTarget will;
+    private Map<String, String> attributes;
+    private boolean answered;
+    private boolean reviewing;
+    private boolean outdated;
+    private volatile int reviewedInvalidations;
+    private volatile long reviewedGeneration;
+
+    ExternalSubscriptions(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            SessionLink session,
+            @Nullable Will will,
+            Runnable willDenied) {
+        this.connection = connection;
+        this.broker = broker;
+        this.client = client;
+        this.session = session;
+        this.willDenied = willDenied;
+        this.will =
+                will == null
+                        ? null
+                        : new PublishTarget(will.message().topic(), will.qos(), will.retain());
+        decisions = Objects.requireNonNull(ClientDecisions.of(client.identity()));
+        attributes = client.identity().attributes();
+        reviewedInvalidations = decisions.invalidationsAtLogin();
+        reviewedGeneration = broker.access().generation();
+    }
+
+    private SubscriptionChecks checks() {
+        return new SubscriptionChecks(connection, broker, client.identity(), decisions);
+    }
+
+    /** Returns false if the packet has to wait, and will be handled again. */
+    boolean isDecided(Subscribe packet) {
+        if (answered) {
+            answered = false;
+            return true;
+        }
+        Map<String, QoS> filters = new LinkedHashMap<>();
+        packet.requests()
+                .forEach(
+                        each ->
+                                filters.put(
+                                        each.filter(),
+                                        each.options()
+                                                .maximumQos()
+                                                .min(broker.limits().maximumQos())));
+        new AuthorizationWait<Map<String, Subscribed>>(
+                        connection,
+                        () -> checks().ask(filters),
+                        answers -> install(packet, answers))
+                .hold(packet);
+        return false;
+    }
+
+    private void install(Subscribe packet, Map<String, Subscribed> answers) {
+        if (answers.values().stream().anyMatch(each -> each.answers().isStale())) {
+            return; // the packet asks again
+        }
+        answers.forEach(
+                (filter, answer) -> {
+                    boolean isNew = decisions.subscriptions().put(filter, answer) == null;
+                    if (removed.remove(filter) || isNew) {
+                        unconfirmed.add(filter);
+                    }
+                });
+        unanswered.add(
+                new Unanswered(
+                        packet.packetId(),
+                        packet.requests().stream()
+                                .map(each -> checks().filter(each.filter()))
+                                .map(each -> each == null ? "" : each.text())
+                                .toList()));
+        answered = true;
+        session.permissionsChanged();
+    }
+
+    /** Forgets refused filters, so that the session's limits bound the answers too. */
+    void subscribed(Suback answer) {
+        Unanswered request =
+                unanswered.stream()
+                        .filter(each -> each.packetId() == answer.packetId())
+                        .findFirst()
+                        .orElse(null);
+        if (request == null) {
+            return;
+        }
+        unanswered.remove(request);
+        for (int i = 0; i < Math.min(request.filters().size(), answer.reasons().size()); i++) {
+            if (!answer.reasons().get(i).isError()) {
+                unconfirmed.remove(request.filters().get(i));
+            }
+        }
+        for (String filter : request.filters()) {
+            if (unconfirmed.contains(filter)
+                    && unanswered.stream().noneMatch(each -> each.filters().contains(filter))) {
+                unconfirmed.remove(filter);
+                decisions.subscriptions().remove(filter);
+            }
+        }
+    }
+
+    void unsubscribed(Unsubscribe packet) {
+        packet.filters().stream()
+                .filter(decisions.subscriptions()::containsKey)
+                .forEach(removed::add);
+        while (removed.size() > REMOVED_MAX) {
+            decisions.subscriptions().remove(removed.removeFirst());
+        }
+    }
+
+    /** The client has other attributes, which may change any answer. */
+    void renewed() {
+        outdated = true;
+        review();
+    }
+
+    /**
+     * Asks again after an invalidation, or if a changed local rule now leaves a decision to a
+     * source.
+     */
+    @AnyThread
+    void reviewIfNeeded() {
+        if (reviewedInvalidations != decisions.chain().invalidations()
+                || reviewedGeneration != broker.access().generation()) {
+            connection.deliveryLoop().post(this::review);
+        }
+    }
+
+    private void review() {
+        if (reviewing || connection.isClosed()) {
+            return;
+        }
+        int invalidations = decisions.chain().invalidations();
+        Identity identity = client.identity();
+        boolean all =
+                outdated
+                        || invalidations != reviewedInvalidations
+                        || !identity.attributes().equals(attributes);
+        outdated = false;
+        attributes = identity.attributes();
+        reviewedInvalidations = invalidations;
+        reviewedGeneration = broker.access().generation();
+        Map<String, Subscribed> before = new HashMap<>(decisions.subscriptions());
+        Map<String, QoS> filters = new LinkedHashMap<>();
+        before.forEach(
+                (text, each) -> {
+                    if (all
+                            || broker.access()
+                                    .whySubscribe(identity, each.filter(), each.qos())
+                                    .isPending()) {
+                        filters.put(text, each.qos());
+                    }
+                });
+        PublishTarget target = all ? will : null;
+        if (filters.isEmpty() && target == null) {
+            return;
+        }
+        reviewing = true;
+        CompletableFuture<Boolean> keepsWill =
+                target == null
+                        ? CompletableFuture.completedFuture(true)
+                        : decisions
+                                .inquire(identity, who -> target.decide(broker.access(), who))
+                                .thenApply(answers -> answers.decision().allowed());
+        var _ =
+                checks().ask(filters)
+                        .<Boolean, Runnable>thenCombine(
+                                keepsWill,
+                                (answers, keeps) -> () -> reviewed(before, answers, keeps))
+                        .exceptionally(_ -> this::retry)
+                        .thenAccept(connection.deliveryLoop()::post);
+    }
+
+    private void reviewed(
+            Map<String, Subscribed> before, Map<String, Subscribed> answers, boolean keepsWill) {
+        reviewing = false;
+        if (connection.isClosed()) {
+            return;
+        }
+        // A SUBSCRIBE may have installed a newer answer meanwhile.
+        before.forEach(
+                (text, old) ->
+                        decisions
+                                .subscriptions()
+                                .replace(text, old, answers.getOrDefault(text, old)));
+        session.permissionsChanged();
+        if (!keepsWill) {
+            will = null;
+            willDenied.run();
+        }
+        if (outdated) {
+            review();
+        } else {
+            reviewIfNeeded();
+        }
+    }
+
+    /** An outage revokes nothing: the previous answers hold until the source responds. */
+    private void retry() {
+        outdated = true;
+        connection.deliveryLoop().timeouts().set(this, RETRY_NANOS);
+    }
+
+    @Override
+    protected void timedOut() {
+        reviewing = false;
+        review();
+    }
+}

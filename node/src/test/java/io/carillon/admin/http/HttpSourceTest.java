@@ -1,0 +1,138 @@
+package io.carillon.admin.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.testing.UserClient;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node that asks a service written for another broker. */
+final class HttpSourceTest extends AccessFixture {
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile UnaryOperator<String> service = _ -> "204 ";
+    private HttpServer server;
+
+    /** The service maps "URI BODY" to "STATUS BODY". */
+    private void startWith(String... keys) throws Exception {
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    String request =
+                            exchange.getRequestURI()
+                                    + " "
+                                    + new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                    requests.add(request);
+                    String[] response = service.apply(request).replace('\'', '"').split(" ", 2);
+                    exchange.sendResponseHeaders(
+                            Integer.parseInt(response[0]),
+                            response[1].isEmpty() ? -1 : response[1].length());
+                    exchange.getResponseBody().write(response[1].getBytes(UTF_8));
+                    exchange.close();
+                });
+        server.start();
+        start(
+                Stream.concat(Stream.of("timeout=1m"), Stream.of(keys))
+                        .map(
+                                key ->
+                                        "authSources.old."
+                                                + key.replace(
+                                                        "URL",
+                                                        "http://127.0.0.1:"
+                                                                + server.getAddress().getPort()))
+                        .toArray(String[]::new));
+    }
+
+    @AfterEach
+    void stopService() {
+        server.stop(0);
+    }
+
+    @Test
+    void anEmqxServiceGrantsTopicsBelowStoredDenyRules() throws Exception {
+        startWith(
+                "grantTopics=true",
+                "http.login.url=URL/login/${username}",
+                "http.login.body={\"p\":\"${password}\"}",
+                "http.login.headers=X-User=${username}");
+        assertFalse(login("a&b/c ?", "\",\"x\":\"\\").isError());
+        assertEquals(
+                List.of("/login/a%26b%2Fc%20%3F {\"p\":\"\\\",\\\"x\\\":\\\"\\\\\"}"), requests);
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("..", "pw"));
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("ann ", "pw"));
+        ok("PATCH access", "{'denyByDefault':true}");
+        ok(
+                "PUT acl",
+                "{'rules':[{'deny':'publish','topics':['secret']},{'allow':'all','topics':['t/${attr.tenant}/#']}]}");
+        service =
+                request ->
+                        request.contains("root")
+                                ? "200 {'result':'allow','is_superuser':true}"
+                                : "200 {'result':'allow','client_attrs':{'tenant':'acme'},'acl':[{'permission':'deny','action':'all','topic':'a/x'},{'permission':'allow','action':'all','topic':'a/#'}]}";
+        try (UserClient root = connect("root", "pw");
+                UserClient ann = connect("ann", "pw")) {
+            assertFalse(root.publishes("secret"));
+            assertTrue(ann.publishes("t/acme/1"));
+            assertFalse(ann.publishes("t/other/1") || ann.publishes("a/x"));
+            assertTrue(root.publishes("a/retained", true) && ann.subscribes("a/#"));
+            assertEquals("a/retained", ann.nextTopic());
+            assertTrue(root.publishes("a/x") && root.publishes("a/y"));
+            assertEquals("a/y", ann.nextTopic());
+            command("updated|added", "user add ann --no-password --attribute tenant=other");
+            await().until(() -> ann.publishes("t/other/1"));
+            assertFalse(ann.publishes("t/acme/1"));
+            command("tenant: other", "export");
+        }
+        service = _ -> "200 {'result':'allow','expire_at':1}";
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("late", "pw"));
+        service = _ -> "200 <html>";
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("bob", "pw"));
+        ctl.expect(1, "not a JSON object", "auth-source", "test");
+        service = _ -> "204 ";
+        assertFalse(login("bob", "pw").isError());
+    }
+
+    @Test
+    void aGoAuthServiceDecidesEachTopicUntilItsCacheIsInvalidated() throws Exception {
+        startWith(
+                "aclCache=1d",
+                "http.response=go-auth-status",
+                "http.login.url=URL/user?u=${username}",
+                "http.acl.url=URL/acl",
+                "http.acl.body=acc=${acc}&topic=${topic}");
+        service =
+                request ->
+                        request.endsWith("topic=no") || request.endsWith("acc=1&topic=unreadable")
+                                ? "403 "
+                                : "200 ";
+        try (UserClient ann = new UserClient(mqtt(), "c1", "ann", "pw", 0, "will").accepted();
+                UserClient bob = new UserClient(mqtt(), "c2", "bob", "pw", 0, "no")) {
+            assertEquals(ReasonCode.NOT_AUTHORIZED, bob.answer());
+            assertTrue(ann.publishes("a") && ann.subscribes("b"));
+            assertFalse(ann.publishes("no") || ann.subscribes("unreadable"));
+            assertTrue(
+                    ctl.run("explain", "--from", "c1", "-c", "c1", "-t", "fresh")
+                            .contains("authSources.old allows it"));
+            command("authSources.old allows it", "acl check -u ann publish other");
+            service = _ -> "403 ";
+            assertTrue(ann.publishes("a"));
+            ctl.expect(1, "publish +deny", "auth-source", "test", "old", "--publish", "a");
+            command("invalidate +ok", "auth-source invalidate");
+            assertFalse(ann.publishes("a"));
+            service = _ -> "200 ";
+            ok("PATCH access", "{'denyByDefault':true}");
+            ctl.expect(1, "may not grant topics", "acl", "check", "publish", "c");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.carillon.simulation.world;
+
+import io.carillon.auth.SourceRules;
+import io.carillon.auth.source.LoginAnswer;
+import io.carillon.auth.source.RequestValues;
+import io.carillon.auth.source.SourceBackend;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * The service behind {@code authSources.sim}. It accepts the user {@value #USER}, and can be slow,
+ * down or hanging.
+ */
+public final class SimAuthService {
+    public static final String USER = "external";
+
+    /** The keys that make a node use it. No request leaves the simulation. */
+    public static final Map<String, String> SETTINGS =
+            Map.of(
+                    "authSources.sim.http.login.url",
+                    "https://auth.invalid/${username}",
+                    "authSources.sim.http.acl.url",
+                    "https://auth.invalid/${clientid}/${action}/${topic}",
+                    "authSources.sim.grantTopics",
+                    "true",
+                    "authSources.sim.ownClientsOnly",
+                    "true");
+
+    private static final int TIMEOUT_MILLIS = 3_000;
+
+    /** How it treats a request. */
+    public enum Health {
+        UP,
+        SLOW,
+        FLAKY,
+        DOWN,
+        HANGING
+    }
+
+    public Health health = Health.UP;
+    public Predicate<RequestValues> allows = _ -> true;
+    public int topicRequests;
+
+    SourceBackend backend(World world) {
+        return new SourceBackend() {
+            @Override
+            public CompletableFuture<LoginAnswer> login(RequestValues values) {
+                return respond(
+                        world,
+                        LoginAnswer.of(
+                                values.get("username").equals(USER)
+                                        ? LoginAnswer.Result.ALLOW
+                                        : LoginAnswer.Result.IGNORE,
+                                "simulated"));
+            }
+
+            @Override
+            public CompletableFuture<SourceRules> authorize(RequestValues values) {
+                topicRequests++;
+                return respond(world, SourceRules.always(allows.test(values), "authSources.sim"));
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private <T> CompletableFuture<T> respond(World world, T answer) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        if (health == Health.UP
+                || health == Health.SLOW
+                || (health == Health.FLAKY && world.chance(50))) {
+            world.in(
+                    1 + world.upTo(health == Health.SLOW ? TIMEOUT_MILLIS : 20),
+                    () -> response.complete(answer));
+        } else {
+            world.in(
+                    health == Health.HANGING ? TIMEOUT_MILLIS : 1,
+                    () -> response.completeExceptionally(new IOException("simulated outage")));
+        }
+        return response;
+    }
+}
