@@ -57,10 +57,10 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     private void accept(Attached attached) {
+        connection.attached(attached); // may find that the client has gone
         if (!connection.isClosed()) {
             connecting = null;
         }
-        connection.attached(attached);
     }
 
     private void post(Runnable event) {
