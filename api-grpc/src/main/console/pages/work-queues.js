@@ -3,7 +3,7 @@
 
 import { call, may } from '../api.js';
 import { address, badge, count, duration, name } from '../parts/format.js';
-import { heading, missing, row, table } from '../parts/layout.js';
+import { heading, missing, row, section, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 import { skipButton } from './dead-letters.js';
 
@@ -65,10 +65,7 @@ function partitions(queue) {
     '>Dead letters': (each) => count(each.deadLetters),
   };
   const title = `Partitions of ${queue.name}`;
-  return html`<section>
-    <h2>${title}</h2>
-    ${table(title, queue.partitions, columns, '')}
-  </section>`;
+  return section(title, table(title, queue.partitions, columns, ''));
 }
 
 /** @param {WorkQueue} queue */

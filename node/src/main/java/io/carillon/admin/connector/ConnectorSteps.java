@@ -71,7 +71,7 @@ public record ConnectorSteps(
         for (SinkQueueInfo queue : Await.answer(queues.describe())) {
             if (queue.session().sink().equals(name)) {
                 led.add(queue.session().clientId());
-                found.setParallel(Math.max(found.getParallel(), queue.layout().target()))
+                found.setParallel(Math.max(found.getParallel(), queue.layout().count()))
                         .setGrowing(queue.layout().isOpening())
                         .setMessages(
                                 found.getMessages()

@@ -125,8 +125,9 @@ final class JobStore {
     Message load(Job job) {
         Message message = job.cached;
         uncache(job);
-        if (message == null && find(job.seq) instanceof Queued entry) {
-            message = entry.message();
+        if (message == null) {
+            Queued entry = find(job.seq);
+            message = entry == null ? null : entry.message();
         }
         return Objects.requireNonNull(message, "a job is missing from its queue");
     }
