@@ -36,6 +36,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(WithOwnNodes.HEAVY)
 @Order(WithOwnNodes.HEAVY_ORDER)
 @Tag("cluster")
+@Tag("soak")
 final class ClusterPortsIT {
     private static final int NODES = 3;
     private static final int MESSAGES_PER_SECOND = 50;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @WithOwnNodes
 @Order(3)
 @Tag("cluster")
+@Tag("soak")
 final class NewDisksIT {
 
     @RegisterExtension

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithOwnNodes
 @Order(4)
 @Tag("cluster")
+@Tag("soak")
 final class ZonesIT {
     private static final String SURVIVES = "carillon_cluster_survives_zone_loss";
 

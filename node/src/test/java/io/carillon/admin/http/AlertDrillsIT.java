@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** Causes failures in a standalone node. Their alerts, and no others, fire, stay and resolve. */
 @Tag("programs")
+@Tag("soak")
 final class AlertDrillsIT extends AccessFixture {
     private final Drill drill = new Drill(() -> List.of(node.broker().httpAddress().orElseThrow()));
 
