@@ -6,9 +6,11 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.ErrorLog;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.world.SimNode;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +71,28 @@ final class LargeCluster {
                 });
     }
 
+    /** Like {@link #awaitEvenLeaders}, but with many transfers at a time, which saves minutes. */
+    void balanceLeaders() {
+        run.world.pass(1_000);
+        int[] led = run.nodes.stream().mapToInt(node -> ledBy(node).size()).toArray();
+        for (int number = 0; number < run.plan.shards(); number++) {
+            int shard = number;
+            int from = run.cluster.leaderOf(shard);
+            int to =
+                    run.nodes.stream()
+                            .filter(node -> node.holds(shard))
+                            .map(SimNode::number)
+                            .min(Comparator.comparingInt(node -> led[node]))
+                            .orElseThrow();
+            if (from >= 0 && led[from] > led[to] + 1) {
+                led[from]--;
+                led[to]++;
+                run.cluster.transfer(shard, to);
+            }
+        }
+        awaitEvenLeaders();
+    }
+
     List<Integer> ledBy(SimNode node) {
         return IntStream.range(0, run.plan.shards()).filter(node::leads).boxed().toList();
     }
@@ -91,8 +115,8 @@ final class LargeCluster {
         await("all clients are served", clients::areServed);
     }
 
-    void publish(Client from, String topic) {
-        from.publish(run.newMessage(topic, QoS.AT_LEAST_ONCE, 64));
+    Published publish(Client from, String topic) {
+        return from.publish(run.newMessage(topic, QoS.AT_LEAST_ONCE, 64));
     }
 
     void await(String what, BooleanSupplier condition) {

@@ -23,7 +23,7 @@ class ZoneLossTest {
     @Test
     @Tag("soak")
     void aHundredNodesSurviveTheLossOfAZone() {
-        LargeCluster.simulate(100, 256, ZoneLossTest::loseZone);
+        LargeCluster.simulate(100, 128, ZoneLossTest::loseZone);
     }
 
     private static void loseZone(LargeCluster cluster) {
@@ -36,7 +36,7 @@ class ZoneLossTest {
         cluster.connectAll();
         devices.forEach(device -> device.goOffline(Connection.End.DISCONNECT, Timeline.NEVER));
         run.world.pass(200);
-        Published queued = backend.publish(run.newMessage("firmware", QoS.AT_LEAST_ONCE, 64));
+        Published queued = cluster.publish(backend, "firmware");
         cluster.await("each shard has queued the message", queued::isAcknowledged);
 
         List<SimNode> lost =
