@@ -23,6 +23,7 @@ final class Generators implements AutoCloseable {
 
     private final List<Traffic> all = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Histogram waits = new Histogram(2);
     private final LoadOptions load;
 
     Generators(LoadOptions load) {
@@ -50,6 +51,7 @@ final class Generators implements AutoCloseable {
                         "the load failed: " + result.exceptionNow(), result.exceptionNow());
             }
         }
+        all.forEach(each -> waits.add(each.tally.acknowledgement));
     }
 
     void runFor(double rate, double seconds) throws InterruptedException {
@@ -74,10 +76,8 @@ final class Generators implements AutoCloseable {
         return all.stream().map(each -> each.tally).mapToLong(count).sum();
     }
 
-    /** The acknowledgement times of the last run, in microseconds. */
+    /** The acknowledgement times of all runs since it was reset, in microseconds. */
     Histogram waits() {
-        Histogram waits = new Histogram(2);
-        all.forEach(each -> waits.add(each.tally.acknowledgement));
         return waits;
     }
 

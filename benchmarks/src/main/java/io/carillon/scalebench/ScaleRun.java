@@ -43,12 +43,13 @@ record ScaleRun(Target target, LoadOptions load, ScaleTable table) {
                                 ? load.generators * load.clients / rate
                                 : 0));
         generators.settle();
+        generators.waits().reset();
         long warmUp = generators.sum(tally -> tally.delivered);
         List<NodeWork> before = target.sample();
         long begin = System.nanoTime();
         generators.runFor(rate, load.seconds);
-        double p99Millis = Tally.p99Millis(generators.waits());
         generators.settle();
+        double p99Millis = Tally.p99Millis(generators.waits());
         double seconds = (System.nanoTime() - begin) / 1e9;
         List<NodeWork> work =
                 combine(

@@ -34,7 +34,10 @@ enum Workload {
         String prefix = name + "-" + generator + "-";
         Clients.Login login =
                 new Clients.Login(
-                        prefix, this == CHURN ? 0 : EXPIRY_SECONDS, load.user, load.password);
+                        prefix,
+                        this == CHURN || this == QUEUE ? 0 : EXPIRY_SECONDS,
+                        load.user,
+                        load.password);
         String own = "scale/" + name + "/" + generator + "/";
         IntFunction<String> inbox = device -> "scale/" + prefix + "backend-" + device + "/cmd/";
         BiFunction<Integer, Integer, String> topic =
