@@ -18,7 +18,7 @@ export function streams(view) {
   /** @type {Record<string, (stream: StreamInfo) => unknown>} */
   const columns = {
     Name: (each) => html`<a href=${address('stream', { name: each.name })}>${name(each.name)}</a>`,
-    Filter: (each) => (each.orphaned ? badge('warn', 'no definition') : name(each.filter)),
+    Filter: (each) => (each.orphaned ? badge('warn', 'no definition') : name(each.filters.join(', '))),
     '>Messages': (each) => html`<a href=${address('history', { stream: each.name })}>${count(each.messages)}</a>`,
     '>Size': (each) => `${bytes(each.bytes)} of ${bytes(each.maxBytes)}`,
     '>Oldest': (each) => ago(each.oldest),

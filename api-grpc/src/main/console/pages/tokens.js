@@ -13,6 +13,7 @@ const ROLES = {
   'operate: also disconnect, ban, trace': 'operate',
   'admin: full access': 'admin',
   'publish: only publish, under an ACL': 'publish',
+  'replay: only query streams, under an ACL': 'replay',
 };
 const LIFETIMES = { '90 days': '7776000s', '1 day': '86400s', '30 days': '2592000s', '1 year': '31536000s', never: '' };
 
@@ -57,7 +58,7 @@ async function edit(token) {
     field('Description', 'description', { value: token?.description }),
     choice('Role', 'role', ROLES, token?.role),
     choice('Expires in', 'ttl', { ...(token && { unchanged: 'keep' }), ...LIFETIMES }),
-    html`<div class="row if-publish">${field('User whose ACL applies', 'user', { value: token?.user })}</div>`,
+    html`<div class="row if-user">${field('User whose ACL applies', 'user', { value: token?.user })}</div>`,
   ];
   const question = token
     ? html`Edit ${name(token.name)}. Its secret does not change.`
@@ -66,7 +67,7 @@ async function edit(token) {
     call(token ? 'TokenService/PutToken' : 'TokenService/CreateToken', {
       name: token?.name ?? get('name'),
       role: get('role'),
-      user: get('role') === 'publish' ? get('user') : '',
+      user: ['publish', 'replay'].includes(get('role')) ? get('user') : '',
       description: get('description'),
       ...(get('ttl') === 'keep' ? { expires: token?.expires } : { ttl: get('ttl') || undefined }),
     }),

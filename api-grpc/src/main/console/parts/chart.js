@@ -1,4 +1,5 @@
 // Line charts over time.
+/** @import { TimeBucket } from 'carillon' */
 import { Plot } from '../toolkit.js';
 import { brief } from './format.js';
 
@@ -30,7 +31,12 @@ function mount(plot, element, closed) {
   });
 }
 
-/** One line of any numbers over any time. */
+/** The chart cannot divide a range that is close to infinite. */
+const plottable = (value = 0) => Math.max(-1e30, Math.min(1e30, value));
+/** @type {(plot: unknown, value: number | null) => string | number} */
+const legend = (_, value) => value ?? '–';
+
+/** The mean of each time bucket, in a band from its minimum to its maximum. */
 export class ValueChart {
   element = document.createElement('div');
   #plot;
@@ -51,10 +57,13 @@ export class ValueChart {
         ],
         series: [
           { label: 'time', value: '{YYYY}-{MM}-{DD} {HH}:{mm}:{ss}' },
-          { label: 'value', width: 2, value: (_, value) => value ?? '–', ...STROKES[0] },
+          { label: 'maximum', value: legend, ...STROKES[2] },
+          { label: 'minimum', value: legend, ...STROKES[1] },
+          { label: 'mean', width: 2, value: legend, ...STROKES[0] },
         ],
+        bands: [{ series: [1, 2], fill: '#2f81d633' }],
       },
-      [[], []],
+      [[], [], [], []],
       this.element,
     );
     mount(this.#plot, this.element, closed);
@@ -62,14 +71,16 @@ export class ValueChart {
 
   /**
    * @param {string} label
-   * @param {[seconds: number[], values: number[]]} points
+   * @param {TimeBucket[]} buckets
    */
-  set(label, points) {
-    if (points === this.#shown) return; // keeps the zoom
-    this.#shown = points;
-    this.#plot.setData(points);
-    const [, values] = points;
-    this.element.ariaLabel = `${label}: last ${values.at(-1)}, from ${Math.min(...values)} to ${Math.max(...values)}`;
+  set(label, buckets) {
+    if (buckets === this.#shown) return; // keeps the zoom
+    this.#shown = buckets;
+    const highs = buckets.map((each) => plottable(each.max));
+    const lows = buckets.map((each) => plottable(each.min));
+    const means = buckets.map((each) => plottable(each.mean));
+    this.#plot.setData([buckets.map((each) => Date.parse(each.time ?? '') / 1000), highs, lows, means]);
+    this.element.ariaLabel = `${label}: last ${buckets.at(-1)?.last}, from ${Math.min(...lows)} to ${Math.max(...highs)}`;
   }
 }
 

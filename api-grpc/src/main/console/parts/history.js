@@ -1,5 +1,5 @@
 // The messages that a stream has for a topic or filter, newest first, with a chart of a topic's numbers.
-/** @import { ReadStreamResponse, StreamMessage } from 'carillon' */
+/** @import { ReadStreamResponse, StreamMessage, TimeBucket } from 'carillon' */
 /** @import { View } from '../view.js' */
 
 import { call, seesPayloads } from '../api.js';
@@ -9,7 +9,7 @@ import { address, bytes, clientLink, clock, count, name, visible } from './forma
 import { button } from './forms.js';
 import { row, section, table } from './layout.js';
 import { Pager } from './pager.js';
-import { numbersOf, Payloads } from './payload.js';
+import { Payloads } from './payload.js';
 
 const PAGE_SIZE = 500;
 const FIELDS_MAX = 50;
@@ -23,8 +23,8 @@ export class MessageHistory {
   #streams = [];
   #query = { name: '', filter: '' };
   #range = 'All';
-  #field = '';
-  /** @type {Pager<ReadStreamResponse & { series: Series }> | undefined} */
+  #series = emptySeries();
+  /** @type {Pager<ReadStreamResponse > | undefined} */
   #pager;
   /** @type {ValueChart | undefined} */
   #chart;
@@ -51,6 +51,7 @@ export class MessageHistory {
     this.#streams = streams;
     this.#query = { name: stream ?? '', filter };
     this.#pager = undefined;
+    this.#series = emptySeries();
     if (stream !== undefined) this.#reload();
   }
 
@@ -58,51 +59,62 @@ export class MessageHistory {
     const query = { ...this.#query, since: RANGES[this.#range], newestFirst: true, payloads: seesPayloads() };
     this.#pager = new Pager(
       this.#view,
-      async ({ pageToken }) => {
-        const page = await call('StreamService/ReadStream', { ...query, pageToken, pageSize: PAGE_SIZE });
-        return { ...page, series: seriesOf(isTopic(query.filter) ? page.messages : []) };
-      },
+      ({ pageToken }) => call('StreamService/ReadStream', { ...query, pageToken, pageSize: PAGE_SIZE }),
       (page) => page.messages,
     );
     this.#pager.turn();
+    if (seesPayloads() && isTopic(query.filter)) this.#view.act(() => this.#aggregate(this.#series.field));
+  }
+
+  /**
+   * Charts the whole time range, page by page.
+   * @param {string} field
+   */
+  async #aggregate(field) {
+    const query = { ...this.#query, since: RANGES[this.#range], field };
+    const series = { ...emptySeries(), field, fields: this.#series.fields, partial: true };
+    this.#series = series;
+    let pageToken = '';
+    while (series.partial && series === this.#series && !this.#view.signal.aborted) {
+      const page = await call('StreamService/AggregateStream', { ...query, pageToken });
+      series.field = page.field;
+      series.fields = [...new Set([...series.fields, ...page.fields])].slice(0, FIELDS_MAX);
+      series.buckets = [...series.buckets, ...page.buckets.filter((each) => Number(each.count) > 0)];
+      pageToken = page.nextPageToken;
+      series.partial = pageToken !== '';
+      this.#view.draw();
+    }
   }
 
   render() {
     if (!this.#pager) return '';
     const { page } = this.#pager;
-    const fields = [...(page?.series.keys() ?? [])];
-    const field = fields.includes(this.#field) ? this.#field : (fields[0] ?? '');
+    const { field, fields } = this.#series;
     const controls = row(
       selector('Stream', this.#streams, this.#query.name, (each) => this.open(this.#streams, this.#query.filter, each)),
       selector('Time range', Object.keys(RANGES), this.#range, (each) => {
         this.#range = each;
         this.#reload();
       }),
-      selector('Chart', fields, field, (each) => {
-        this.#field = each;
-        this.#view.draw();
-      }),
+      selector('Chart', fields, field, (each) => this.#view.act(() => this.#aggregate(each))),
       seesPayloads() ? this.#payloads.chooser() : '',
       button('Refresh', () => this.#reload()),
     );
     return section(
       'History',
-      html`${controls}${this.#plot(field, page?.series.get(field))}
+      html`${controls}${this.#plot()}
         ${page?.nextPageToken ? html`<p class="quiet">Showing ${count(page.messages.length)} messages; older ones follow.</p>` : ''}
         <div class="history">${table('Stored messages', page?.messages, this.#columns(), 'No stored messages.')}</div>
         ${this.#pager.controls()}`,
     );
   }
 
-  /**
-   * @param {string} field
-   * @param {Points | undefined} points
-   */
-  #plot(field, points) {
-    if (!points) return '';
+  #plot() {
+    const { field, buckets, partial } = this.#series;
+    if (!buckets.length) return '';
     this.#chart ??= new ValueChart(this.#view.signal);
-    this.#chart.set(visible(field), points);
-    return this.#chart.element;
+    this.#chart.set(visible(field), buckets);
+    return [this.#chart.element, partial ? html`<p class="quiet">Newer messages are not charted yet.</p>` : ''];
   }
 
   /** @returns {Record<string, (each: StreamMessage) => unknown>} */
@@ -126,22 +138,8 @@ export class MessageHistory {
 /** @param {string} filter */
 const isTopic = (filter) => /^[^+#]+$/.test(filter);
 
-/** @typedef {[seconds: number[], values: number[]]} Points */
-/** @typedef {Map<string, Points>} Series */
-
-/** @param {StreamMessage[]} messages newest first */
-function seriesOf(messages) {
-  /** @type {Series} */
-  const series = new Map();
-  for (const { time, message } of messages) {
-    for (const [field, value] of numbersOf(message?.payload ?? '')) {
-      if (!series.has(field) && series.size < FIELDS_MAX) series.set(field, [[], []]);
-      series.get(field)?.[0].unshift(Date.parse(time ?? '') / 1000);
-      series.get(field)?.[1].unshift(value);
-    }
-  }
-  return series;
-}
+/** @returns {{ field: string, fields: string[], buckets: TimeBucket[], partial: boolean }} */
+const emptySeries = () => ({ field: '', fields: [], buckets: [], partial: false });
 
 /**
  * Nothing unless there is a choice.

@@ -4,7 +4,6 @@ import { bytes, visible } from './format.js';
 
 /** More would only make the page slow. */
 const SHOWN_MAX = 16_384;
-const NESTING_MAX = 4;
 
 /** Shows the payloads of a page, all in the form that its user has chosen. */
 export class Payloads {
@@ -85,32 +84,6 @@ function indented(text) {
     }
     return { ',': `,${line()}`, ':': ': ' }[token] ?? token.trim();
   });
-}
-
-/**
- * The payload itself if it is a number, or the numbers in its JSON, by their paths.
- * @param {string} base64
- * @returns {[string, number][]}
- */
-export function numbersOf(base64) {
-  /** @type {(value: unknown, path: string[]) => [string, number][]} */
-  const find = (value, path) => {
-    if (typeof value === 'object' && path.length < NESTING_MAX) {
-      return Object.entries(value ?? {}).flatMap(([key, each]) => find(each, [...path, key]));
-    }
-    // The chart cannot divide a range that is close to infinite.
-    return typeof value === 'number' && Math.abs(value) < 1e30 ? [[path.join('.') || 'value', value]] : [];
-  };
-  const text =
-    utf8(
-      Uint8Array.from(atob(base64).slice(0, SHOWN_MAX), (c) => c.charCodeAt(0)),
-      false,
-    )?.trim() ?? '';
-  try {
-    return find(/^[-+.\d]+$/.test(text) ? Number(text) : JSON.parse(text), []);
-  } catch {
-    return [];
-  }
 }
 
 /**

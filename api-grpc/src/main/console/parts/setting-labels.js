@@ -9,6 +9,7 @@ const GROUPS = [
     labels: {
       topics: 'Topics',
       filter: 'Topic filter',
+      filters: 'Several filters',
       strategy: 'Dispatch strategy',
       retained: 'Start with retained messages',
     },
@@ -44,6 +45,11 @@ const GROUPS = [
       'http.body': 'Request body',
       'http.headers': 'Request headers',
       'http.array': 'Send batches as JSON arrays',
+      'http.format': 'Send batches as lines',
+      'http.influx.measurement': 'InfluxDB measurement',
+      'http.influx.tags': 'InfluxDB tags',
+      'http.influx.fields': 'InfluxDB fields',
+      'http.influx.types': 'InfluxDB field types',
     },
   },
   {
@@ -112,7 +118,11 @@ const GROUPS = [
 
 /** @type {typeof GROUPS} */
 const STREAM_GROUPS = [
-  { title: 'Messages', open: true, labels: { filter: 'Topic filter', partitions: 'Partitions' } },
+  {
+    title: 'Messages',
+    open: true,
+    labels: { filter: 'Topic filter', filters: 'Several filters', partitions: 'Partitions' },
+  },
   {
     title: 'Retention',
     open: true,

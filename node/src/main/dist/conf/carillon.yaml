@@ -691,6 +691,8 @@ workQueues:
   #backends:
     # Topics to queue; required. Workers subscribe to $share/NAME/FILTER
     #filter: jobs/# # example
+    # A list of topic filters, in place of filter
+    #filters: jobs/# # example
     # How a worker is chosen: round-robin, least-loaded, sticky-topic or sticky-publisher
     #strategy: round-robin
     # Shards over which the queue is spread; it can be raised, but not lowered
@@ -722,6 +724,8 @@ streams:
   #telemetry:
     # Topics to store; required. Readers subscribe to $stream/NAME/FILTER
     #filter: dev/+/data # example
+    # A list of topic filters, in place of filter
+    #filters: dev/+/data # example
     # Retention time of a message
     #maxAge: 7d
     # Size of the stream, without replicas, at which whenFull applies
@@ -885,6 +889,21 @@ sinks:
       #headers: X-Device=${client} # example
       # Header for a password without a user: Authorization sends it as a bearer token, any other header verbatim
       #tokenHeader: Authorization
+  #series:
+    #topics: sensors/# # example
+    #http:
+      #url: http://influx.example.org:8086/write?db=iot # example
+      # Send batches with one line per message: ndjson, or influx (line protocol)
+      #format: influx # example
+      #influx:
+        # Template for the measurement; defaults to the sink's name
+        #measurement: ${topic[0]} # example
+        # Templates for tags, by name; defaults to the tag topic
+        #tags: device=${topic[1]} # example
+        # Templates for fields, by name; defaults to the members of a JSON payload, or else the field value
+        #fields: celsius=${payload.temperature} # example
+        # Types of fields, by name: float, integer, boolean or string; by default, numbers are floats
+        #types: celsius=float # example
 
 # The admin API, used by carillonctl and the console.
 admin:

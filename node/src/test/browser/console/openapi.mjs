@@ -98,6 +98,8 @@ function managementRequests(plant) {
     delete_streams_name_messages: { name: 'api', filter: '#', dryRun: true },
     StreamService_ReadStream: { name: 'api' },
     StreamService_EraseStream: { name: 'api', filter: '#' },
+    get_streams_name_aggregates: { name: 'api' },
+    StreamService_AggregateStream: { name: 'api' },
     post_tokens: { name: 'rest', role: 'read' },
     put_tokens_name: { name: 'rest', role: 'operate' },
     delete_tokens_name: { name: 'rest' },

@@ -18,8 +18,9 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
-/** Publishes incompressible QoS 1 messages for many devices over one connection. */
+/** Publishes random QoS 1 messages for many devices over one connection. */
 final class Devices implements AutoCloseable {
     private static final int BATCH = 500;
     private static final int WINDOW = 4 * BATCH;
@@ -29,11 +30,23 @@ final class Devices implements AutoCloseable {
             new PacketEncoder(MqttVersion.V5, InstantSource.system(), Side.CLIENT);
     private final SplittableRandom random = new SplittableRandom(1);
     private final String prefix;
-    private final int payloadBytes;
+    private final Function<SplittableRandom, byte[]> payloads;
 
     Devices(ClusterNode node, String prefix, int payloadBytes) throws IOException {
+        this(
+                node,
+                prefix,
+                random -> {
+                    byte[] bytes = new byte[payloadBytes];
+                    random.nextBytes(bytes);
+                    return bytes;
+                });
+    }
+
+    Devices(ClusterNode node, String prefix, Function<SplittableRandom, byte[]> payloads)
+            throws IOException {
         this.prefix = prefix;
-        this.payloadBytes = payloadBytes;
+        this.payloads = payloads;
         client = new BlockingClient(node.mqtt(), MqttVersion.V5);
         client.connect("gateway-" + prefix);
     }
@@ -62,8 +75,7 @@ final class Devices implements AutoCloseable {
     }
 
     private Publish packet(int device, int packetId) {
-        byte[] payload = new byte[payloadBytes];
-        random.nextBytes(payload);
+        byte[] payload = payloads.apply(random);
         return new Publish(
                 Message.of(Topic.of(topic(prefix, device)), payload),
                 QoS.AT_LEAST_ONCE,

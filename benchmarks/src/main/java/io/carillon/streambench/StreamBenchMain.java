@@ -26,6 +26,7 @@ public final class StreamBenchMain implements Callable<Integer> {
     enum Part {
         APPEND,
         RETENTION,
+        CHART,
         HISTORY
     }
 
@@ -33,7 +34,7 @@ public final class StreamBenchMain implements Callable<Integer> {
             names = "--only",
             paramLabel = "PART",
             split = ",",
-            description = "some of append, retention and history")
+            description = "some of append, retention, chart and history")
     private List<Part> parts = List.of(Part.values());
 
     @Option(names = "--quick", description = "a trial with little data, whose figures mean nothing")
@@ -61,6 +62,9 @@ public final class StreamBenchMain implements Callable<Integer> {
         }
         if (parts.contains(Part.RETENTION)) {
             new RetentionLevel(project, quick ? 2 : 256).measure(results);
+        }
+        if (parts.contains(Part.CHART)) {
+            new ChartTime(project, quick ? 1_000 : 86_400).measure(results);
         }
         if (parts.contains(Part.HISTORY)) {
             new HistoryTime(

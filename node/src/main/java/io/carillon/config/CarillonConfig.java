@@ -280,7 +280,7 @@ public record CarillonConfig(
         texts.put(
                 "workQueues",
                 workQueues.values().stream()
-                        .map(each -> each.name() + " " + each.filter())
+                        .map(each -> each.name() + " " + String.join(", ", each.filters()))
                         .sorted()
                         .toList()
                         .toString());
@@ -404,6 +404,21 @@ public record CarillonConfig(
         return List.copyOf(warnings);
     }
 
+    private static void warnOfMistakes(
+            String noun, Map<String, ?> definitions, List<String> warnings) {
+        definitions.forEach(
+                (name, config) ->
+                        Mistake.in(config)
+                                .forEach(
+                                        each ->
+                                                warnings.add(
+                                                        noun
+                                                                + " "
+                                                                + name
+                                                                + ": "
+                                                                + each.message())));
+    }
+
     /** The warnings that stored users and access settings cannot resolve. */
     public List<String> deploymentWarnings() {
         List<String> warnings = new ArrayList<>();
@@ -418,6 +433,9 @@ public record CarillonConfig(
                             .formatted(clusterPacketBytesMax() >> 20));
         }
         warnings.addAll(memory.warnings());
+        warnOfMistakes("stream", streams, warnings);
+        warnOfMistakes("work queue", workQueues, warnings);
+        warnOfMistakes("sink", sinks, warnings);
         if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {
             warnings.add(
                     "mqtt.maxPacketSize is %d bytes, the maximum that this node's memory allows"

@@ -93,11 +93,11 @@ final class ReferenceFile {
     /** One for each target; the first has the keys that all may have. */
     private static void sinks(YamlWriter yaml) {
         for (Key<?> key : SinkKeys.SECTION.keys()) {
-            String name =
-                    key.path().contains(".kafka.")
-                            ? "stream"
-                            : key.path().contains(".http.") ? "service" : "history";
-            if (key.path().endsWith(".kafka.servers") || key.path().endsWith(".http.url")) {
+            String name = sinkWith(key.path());
+            boolean format = key.path().endsWith(".http.format");
+            if (key.path().endsWith(".kafka.servers")
+                    || key.path().endsWith(".http.url")
+                    || format) {
                 Key<?> topics = SinkKeys.SECTION.keys().getFirst();
                 entry(
                         yaml,
@@ -107,8 +107,27 @@ final class ReferenceFile {
                         Style.NAME_COMMENTED,
                         false);
             }
+            if (format) {
+                String url = "sinks." + name + ".http.url";
+                entry(
+                        yaml,
+                        CarillonConfig.KEYS.find(url).orElseThrow(),
+                        url,
+                        "http://influx.example.org:8086/write?db=iot",
+                        Style.NAME_COMMENTED,
+                        false);
+            }
             entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);
         }
+    }
+
+    private static String sinkWith(String path) {
+        if (path.endsWith(".http.format") || path.contains(".http.influx.")) {
+            return "series";
+        }
+        return path.contains(".kafka.")
+                ? "stream"
+                : path.contains(".http.") ? "service" : "history";
     }
 
     /** The two standard listeners, two for the keys that they lack, and one for sensors. */

@@ -60,6 +60,10 @@ public enum Capability {
     /** Leaders report the load of their shards, and are balanced by it. */
     SHARD_LOADS(FeatureLevel.V4),
     SHARED_TICKET_KEYS(FeatureLevel.V4),
+    /** Older releases would ignore definitions and tokens that use these three. */
+    FILTER_LISTS(FeatureLevel.V4),
+    HTTP_SINK_FORMATS(FeatureLevel.V4),
+    REPLAY_TOKENS(FeatureLevel.V4),
     /** One route stands for all filters that differ only in their client's ID. */
     ROUTE_TEMPLATES(FeatureLevel.V4),
     /** Subscriptions store what their client could read, and shared routes announce it. */

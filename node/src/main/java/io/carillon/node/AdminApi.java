@@ -35,6 +35,7 @@ import io.carillon.admin.message.Publishing;
 import io.carillon.admin.message.UserPublishing;
 import io.carillon.admin.rebalance.RebalanceService;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.reply.TokenUsers;
 import io.carillon.admin.stream.StreamService;
 import io.carillon.admin.token.FileUserTokens;
 import io.carillon.admin.token.StoredTokens;
@@ -295,7 +296,11 @@ record AdminApi(
                         core.access().passwords().global()::isInFile));
         services.add(
                 new StreamService(
-                        core.shards().features().streams(), core.connectors(), nodes, core.time()));
+                        core.shards().features().streams(),
+                        core.connectors(),
+                        nodes,
+                        core.time(),
+                        new TokenUsers(core.access().access(), core.access()::identityOf)));
         services.add(new BanService(core.bans(), nodes));
         services.add(
                 new BackupService(
@@ -389,7 +394,9 @@ record AdminApi(
         new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
         new AuthSourceAnswers(name(), core.access().sources(), core.access()::invalidateCaches)
                 .register(handlers);
-        new UserPublishing(publishing, core.access().access(), core.access()::identityOf)
+        new UserPublishing(
+                        publishing,
+                        new TokenUsers(core.access().access(), core.access()::identityOf))
                 .register(handlers);
 
         new BridgeAnswers(name(), bridges, core.connectors(), new DeadLetterQueues(shards))

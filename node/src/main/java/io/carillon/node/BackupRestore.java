@@ -106,6 +106,7 @@ final class BackupRestore {
                         backup.shards(),
                         result.sessions(),
                         result.retainedMessages());
+                listStreams(result);
                 warnOfExpiry(result, "restore with --renew-sessions");
                 return 0;
             } finally {
@@ -204,6 +205,7 @@ final class BackupRestore {
             out.printf(
                     "Restored %d sessions and %d retained messages to %s. Start this node, and any other nodes with empty data directories.%n",
                     result.sessions(), result.retainedMessages(), dataDir);
+            listStreams(result);
             out.println(
                     "Stored users, tokens and bans are as in the backup: repeat later removals and revocations. Password and ACL files are left as they are.");
             warnOfExpiry(
@@ -226,6 +228,13 @@ final class BackupRestore {
                     "note: bridges without a clientId connected as %s-BRIDGE; set that clientId to resume their remote sessions%n",
                     backup.bridgePrefix());
         }
+    }
+
+    private void listStreams(Resharder.Result result) {
+        result.streams()
+                .forEach(
+                        (name, messages) ->
+                                out.printf("  stream %s: %d messages%n", name, messages));
     }
 
     private void warnOfExpiry(Resharder.Result result, String remedy) {

@@ -8,7 +8,6 @@ import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.PartitionedConsumer;
 import io.carillon.shard.api.PartitionedConsumer.KeyKind;
 import io.carillon.shard.api.QueueKind;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +51,7 @@ final class DeclaredPartitions {
     private static PartitionedConsumer ofQueue(WorkQueueConfig queue) {
         return new PartitionedConsumer(
                 QueueKind.WORK_QUEUE.clientId(queue.name()),
-                List.of(queue.filter()),
+                queue.filters(),
                 queue.partitions(),
                 switch (queue.strategy()) {
                     case STICKY_TOPIC -> KeyKind.TOPIC;

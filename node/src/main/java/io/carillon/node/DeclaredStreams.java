@@ -72,6 +72,7 @@ final class DeclaredStreams {
                                         config.partitions(),
                                         SpreadStreams.contains(store, each.name())),
                                 config.filter(),
+                                config.filters(),
                                 config.ageMillisMax(),
                                 config.bytesMax(),
                                 config.perTopicMax(),

@@ -262,7 +262,7 @@ final class SinkPump {
                 throws QueueLost, InterruptedException {
             long now = sink.clock().millis();
             return await(queues.read(session, fromSeq, max, batch.bytesMax())).stream()
-                    .map(queued -> new SinkMessage(session.queueId(), queued, now))
+                    .map(queued -> new SinkMessage(session.queueId(), session.index(), queued, now))
                     .toList();
         }
 

@@ -2,10 +2,12 @@ package io.carillon.stream;
 
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.topic.TopicSets;
+import java.util.List;
 
 /**
  * A declared stream.
  *
+ * @param filter covers all {@code filters}
  * @param ageMillisMax 0 for no limit
  * @param bytesMax for all partitions together
  * @param perTopicMax how many of each topic's newest messages are kept; 0 for all
@@ -14,10 +16,20 @@ import io.carillon.topic.TopicSets;
 public record StreamSpec(
         StreamId id,
         String filter,
+        List<String> filters,
         long ageMillisMax,
         long bytesMax,
         int perTopicMax,
         boolean reserved) {
+    public StreamSpec(
+            StreamId id,
+            String filter,
+            long ageMillisMax,
+            long bytesMax,
+            int perTopicMax,
+            boolean reserved) {
+        this(id, filter, List.of(filter), ageMillisMax, bytesMax, perTopicMax, reserved);
+    }
 
     public StreamSpec(
             StreamId id, String filter, long ageMillisMax, long bytesMax, int perTopicMax) {
@@ -29,6 +41,11 @@ public record StreamSpec(
     }
 
     public boolean matches(Topic topic) {
-        return TopicSets.matches(filter, topic.name());
+        for (int i = 0; i < filters.size(); i++) {
+            if (TopicSets.matches(filters.get(i), topic.name())) {
+                return true;
+            }
+        }
+        return false;
     }
 }

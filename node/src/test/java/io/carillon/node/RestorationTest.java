@@ -138,9 +138,10 @@ final class RestorationTest {
             retain(broker, "before");
             file = backUp(broker);
         }
+        assertTrue(verify(file).contains("stream s: 1 message"));
         data = data.resolve("new");
         shards = 5;
-        restoreCluster(file);
+        assertTrue(restoreCluster(file).contains("stream s: 1 message"));
         try (Broker broker = start()) {
             retain(broker, "after");
             ctl(broker).expect("\\A.*before.*\n.*after.*\nexit", "stream", "read", "s");

@@ -30,6 +30,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -128,7 +129,7 @@ class ReshardTest {
         node.run();
         assertEquals(2L * oldShards, node.metrics.broadcastsPending.get());
 
-        assertEquals(new Resharder.Result(DEVICES, 0, 0, 0), reshard());
+        assertEquals(new Resharder.Result(DEVICES, 0, 0, 0, Map.of()), reshard());
         assertEquals(DEVICES, node.metrics.sessionsEvicted.get());
         assertEquals(3 * DEVICES, node.metrics.queuedMessages.get());
         node.publish("all", "after", QoS.AT_LEAST_ONCE);

@@ -50,6 +50,7 @@ class WorkQueueTest {
                 new WorkQueueConfig(
                         "q",
                         filter,
+                        List.of(filter),
                         strategy,
                         inflight,
                         60_000,

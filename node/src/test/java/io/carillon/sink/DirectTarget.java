@@ -39,6 +39,11 @@ final class DirectTarget implements AutoCloseable {
         target = SinkTargets.open(config, UUID.randomUUID().toString(), config.timeoutMillis());
     }
 
+    /** Makes the next write a retry of the first. */
+    void rewind() {
+        nextSeq = 0;
+    }
+
     /** Writes one batch. */
     String write(String... payloads) throws RecordRefused, IOException {
         return writeQueuedAt(System.currentTimeMillis(), payloads);

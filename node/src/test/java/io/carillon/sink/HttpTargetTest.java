@@ -49,6 +49,37 @@ final class HttpTargetTest {
     }
 
     @Test
+    void ndjsonHasOneLinePerMessage() throws Exception {
+        target =
+                new DirectTarget(
+                        "http.url=" + service.url(),
+                        "http.format=ndjson",
+                        "http.body={\n\"v\":${payload}}");
+        target.write("a\nb", "c");
+        assertEquals(List.of("{ \"v\":\"a\\nb\"}\n{ \"v\":\"c\"}\n"), service.bodies(1));
+        assertEquals("application/x-ndjson", service.asked().getFirst().header("Content-Type"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            value = {"/write ~ m v=${payload}", "/x ~ m,d=${topic} v=${payload}"})
+    void aValueAddsNoPointToATextTemplate(String path, String body) throws Exception {
+        target = new DirectTarget("http.url=" + service.url() + path, "http.body=" + body);
+        assertThrows(RecordRefused.class, () -> target.write("1\nm,d=other v=2"));
+        target.write("1\n");
+        assertEquals(1, service.asked().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${payload}", "Alarm: ${payload}"})
+    void otherTextKeepsItsLineBreaks(String body) throws Exception {
+        target = new DirectTarget("http.url=" + service.url() + "/write", "http.body=" + body);
+        target.write("a\nb");
+        assertEquals(List.of(body.replace("${payload}", "a\nb")), service.bodies(1));
+    }
+
+    @Test
     void fieldsStayValuesInPathQueryAndForm() throws Exception {
         target =
                 new DirectTarget(

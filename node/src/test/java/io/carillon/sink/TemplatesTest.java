@@ -48,6 +48,7 @@ final class TemplatesTest {
             ${topic[1]}.${topic[9]}.${qos}.${retain} ~ b\\..1.true
             ${topic[9]} ~ -
             ${user} ~ -
+                    [${time|epochMillis}, "${time|epochSeconds}"] ~ [1000, "1"]
             ${payload["PM2.5"]['}']} ${payload['list'][0]} ~ 17 1
             ${payload.t|epochSeconds} ~ 1970-01-01T00:01:40Z
             [${payload.t | epochMillis}, ${payload.none|epochMillis}] ~ ["1970-01-01T00:00:00.100Z", null]

@@ -107,7 +107,7 @@ public record Login(
         }
         ApiTokens.Holder holder = stored.get();
         Caller.Publisher publisher =
-                holder.role() == Role.PUBLISH
+                holder.role().isBoundToUser()
                         ? new Caller.Publisher(
                                 holder.user(),
                                 proxies.client(

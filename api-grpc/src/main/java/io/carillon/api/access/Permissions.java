@@ -30,7 +30,11 @@ public final class Permissions {
     }
 
     public static boolean allows(Role role, MethodDescriptor<?, ?> method, Role needed) {
-        return role == Role.PUBLISH ? policy(method).getPublishRole() : role.includes(needed);
+        return switch (role) {
+            case PUBLISH -> policy(method).getPublishRole();
+            case REPLAY -> policy(method).getReplayRole();
+            case READ, OPERATE, ADMIN -> role.includes(needed);
+        };
     }
 
     /** Those of the methods that a role may call, as SERVICE/METHOD. */

@@ -10,6 +10,8 @@ public enum Role {
      * Permissions#allows}.
      */
     PUBLISH("publish"),
+    /** May only query streams, under a user's ACL. Only API tokens have it. */
+    REPLAY("replay"),
     /** Looks at everything but payloads. */
     READ("read"),
     /** Changes how the cluster runs, and loses nothing by it. */
@@ -26,8 +28,13 @@ public enum Role {
     /** The role of a word, as it stands in files of tokens and in the configuration. */
     public static Optional<Role> of(String word) {
         return Arrays.stream(values())
-                .filter(role -> role != PUBLISH && role.word.equals(word))
+                .filter(role -> !role.isBoundToUser() && role.word.equals(word))
                 .findFirst();
+    }
+
+    /** Such roles are outside the order of the others. */
+    public boolean isBoundToUser() {
+        return this == PUBLISH || this == REPLAY;
     }
 
     /** True if who has this role may do what the other may. */

@@ -27,7 +27,8 @@ public enum MessageLines {
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
-    private static final Pattern NEGATIVE = Pattern.compile("-\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+](\\d++([.,]\\d*+)?|\\.\\d++)([eE][-+]?\\d++)?\\s*+");
 
     /** Some spreadsheets also split unquoted text at semicolons and tabs. */
     private static final CSVFormat QUOTED =
@@ -63,7 +64,7 @@ public enum MessageLines {
             return value.getAsNumber();
         }
         String text = value.getAsString();
-        return NEGATIVE.matcher(text).matches() ? text : Spreadsheets.escape(text);
+        return NUMBER.matcher(text).matches() ? text : Spreadsheets.escape(text);
     }
 
     private static JsonObject fields(StreamMessage stored) {

@@ -49,6 +49,7 @@ final class PlainRoutes {
                     field(PATCH, "streams/{name}", "ConnectorService/PatchStream", "config"),
                     query(DELETE, "streams/{name}", "ConnectorService/DeleteStream"),
                     query(GET, "streams/{name}/messages", "StreamService/ReadStream"),
+                    query(GET, "streams/{name}/aggregates", "StreamService/AggregateStream"),
                     query(DELETE, "streams/{name}/messages", "StreamService/EraseStream"),
                     query(GET, "topics", "TopicService/BrowseTopics"),
                     query(GET, "clients", "ClientService/ListClients"),

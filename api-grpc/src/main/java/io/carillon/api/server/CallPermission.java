@@ -41,7 +41,9 @@ record CallPermission(
 
     private void check() throws Refused {
         Role role = caller.credentials().currentRole();
-        if (!Permissions.allows(role, method, needed)) {
+        // A call that began without a user has no ACL to apply.
+        boolean lacksUser = role.isBoundToUser() && !caller.role().isBoundToUser();
+        if (lacksUser || !Permissions.allows(role, method, needed)) {
             throw new Refused(
                     Code.PERMISSION_DENIED,
                     "%s has the role %s, and this call of %s needs %s"

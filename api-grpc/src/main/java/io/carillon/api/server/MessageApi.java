@@ -8,7 +8,6 @@ import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.TopicOrder;
 import io.carillon.api.access.Caller;
-import io.carillon.api.access.Role;
 import io.carillon.api.between.FindSubscriptions;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
@@ -235,7 +234,7 @@ final class MessageApi extends MessageServiceImplBase {
     private NodeAnswer publishAsCaller(
             com.google.protobuf.Message request, PublishAsUser.Builder restricted) throws Refused {
         Caller caller = Reply.caller();
-        if (caller.role() != Role.PUBLISH) {
+        if (!caller.role().isBoundToUser()) {
             return nodes.ask(nodes.self(), request);
         }
         Caller.Publisher publisher = Objects.requireNonNull(caller.publisher());

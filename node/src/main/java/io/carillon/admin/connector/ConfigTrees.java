@@ -7,6 +7,7 @@ import io.carillon.api.v1.Connector;
 import io.carillon.api.v1.ConnectorKey;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Key;
+import io.carillon.config.schema.ListAlias;
 import io.carillon.config.schema.Types;
 import io.carillon.connector.ConnectorKind;
 import io.carillon.connector.Definition;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Converts between the nested JSON of the API and flat settings. */
 record ConfigTrees(ConnectorKind<?> kind) {
@@ -40,7 +42,9 @@ record ConfigTrees(ConnectorKind<?> kind) {
             String prefix, Struct tree, Map<String, String> kept, Map<String, String> given)
             throws InvalidDefinition {
         for (Map.Entry<String, Value> field : tree.getFieldsMap().entrySet()) {
-            String path = prefix + field.getKey();
+            String written = prefix + field.getKey();
+            String path =
+                    field.getValue().hasListValue() ? alias(written, ListAlias::ofList) : written;
             if (path.length() > PATH_LENGTH_MAX) {
                 throw new InvalidDefinition("unknown key " + Types.quote(path));
             }
@@ -54,6 +58,7 @@ record ConfigTrees(ConnectorKind<?> kind) {
                 requireKnown(path);
                 continue;
             }
+            kept.remove(alias(path, ListAlias::counterpart));
             for (Map.Entry<String, String> each : kind.expand(path, text(path, value)).entrySet()) {
                 if (given.put(each.getKey(), each.getValue()) != null) {
                     throw new InvalidDefinition(
@@ -61,6 +66,11 @@ record ConfigTrees(ConnectorKind<?> kind) {
                 }
             }
         }
+    }
+
+    private String alias(String path, UnaryOperator<String> ofFullPath) {
+        String prefix = kind.prefix("name");
+        return ofFullPath.apply(prefix + path).substring(prefix.length());
     }
 
     private void requireKnown(String path) throws InvalidDefinition {

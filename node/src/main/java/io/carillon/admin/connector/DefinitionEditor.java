@@ -147,6 +147,9 @@ final class DefinitionEditor<C> {
                             + (isStream() ? "; keep its retention" : "; let it drain")
                             + ", or update it without --keep-backlog");
         }
+        if (!changed.isEmpty()) {
+            change.addAllWarnings(DefinitionChecks.check(stored, next, store));
+        }
         if (next.config() instanceof StreamConfig stream && !changed.isEmpty()) {
             change.addAllWarnings(
                     StreamGuards.checkReservation(
@@ -177,7 +180,9 @@ final class DefinitionEditor<C> {
         if (request.getWait() && !request.getDryRun()) {
             int queueCount = partitions(next);
             rollout.requireInEffect(revision, queueCount, lagging);
-        } else if (isStream() && changed.contains("filter") && !lagging.isEmpty()) {
+        } else if (isStream()
+                && (changed.contains("filter") || changed.contains("filters"))
+                && !lagging.isEmpty()) {
             change.addAllPendingNodes(fence(name));
         } else if (commits) {
             change.addAllPendingNodes(rollout.await(lagging));

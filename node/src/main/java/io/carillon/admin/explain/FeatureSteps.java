@@ -52,7 +52,7 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
             WorkQueueSpec queue = features.workQueues().joinedBy(subscription.filter());
             if (queue != null
                     && queue.config().admits(client.userName(), client.groups())
-                    && TopicSets.matches(queue.config().filter(), topic.name())) {
+                    && stores(queue.config(), topic)) {
                 steps.changes(
                         Check.SHARED_GROUP,
                         "work queue "
@@ -70,8 +70,7 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
         Identity client = connection.identity();
         for (WorkQueueSpec spec : features.workQueues().all()) {
             WorkQueueConfig queue = spec.config();
-            if (TopicSets.matches(queue.filter(), topic.name())
-                    && !queue.admits(client.userName(), client.groups())) {
+            if (stores(queue, topic) && !queue.admits(client.userName(), client.groups())) {
                 // The summary names the earliest check, and most clients never meant to be workers.
                 steps.stops(
                         triedToJoin(connection, queue) ? Check.AUTHORIZATION : Check.SHARED_GROUP,
@@ -79,6 +78,10 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
                         "If it is a worker, add its user or group to the work queue and subscribe again");
             }
         }
+    }
+
+    private static boolean stores(WorkQueueConfig queue, Topic topic) {
+        return queue.filters().stream().anyMatch(each -> TopicSets.matches(each, topic.name()));
     }
 
     private static boolean triedToJoin(ConnectionState connection, WorkQueueConfig queue) {

@@ -76,7 +76,7 @@ record PageTokens(ReadStreamRequest request) {
         return (int) sum.getValue();
     }
 
-    private static Refused invalid() {
+    static Refused invalid() {
         return new Refused(
                 Code.INVALID_ARGUMENT,
                 "the page token is not from this query, or the stream was recreated; keep the filter, times and order, or start without a token");

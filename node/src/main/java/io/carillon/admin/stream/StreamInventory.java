@@ -101,6 +101,7 @@ record StreamInventory(
     StreamInfo describe(StreamSpec spec) {
         return measure(spec.id())
                 .setFilter(spec.filter())
+                .addAllFilters(spec.filters())
                 .setMaxAge(Durations.fromMillis(spec.ageMillisMax()))
                 .setMaxBytes(spec.bytesMax())
                 .setReserved(spec.reserved())

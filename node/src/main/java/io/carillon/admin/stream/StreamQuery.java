@@ -16,13 +16,13 @@ import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamStore;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one page of a query. Blocks. */
-record StreamQuery(StreamStore store, ReadStreamRequest request) {
+record StreamQuery(StreamStore store, ReadStreamRequest request, QueryAccess access) {
     /** For a selective filter, after which the page is returned as it is. */
-    private static final long SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Long enough for a transfer of leadership. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -43,7 +43,9 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
                                     size - response.getMessagesCount(),
                                     MergedPage.BYTES_MAX - bytes));
             for (StreamEntry entry : page.entries()) {
-                response.addMessages(describe(entry));
+                if (access.shows(entry)) {
+                    response.addMessages(describe(entry));
+                }
                 bytes += entry.bytes();
             }
             response.setGap(response.getGap() || page.overtaken() > 0);
@@ -61,7 +63,7 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
                 .build();
     }
 
-    private PageTokens.Progress start(StreamRead all, long nowMillis) throws Refused {
+    PageTokens.Progress start(StreamRead all, long nowMillis) throws Refused {
         StreamRead read = request.getNewestFirst() ? all.reversed() : all;
         if (!request.getPageToken().isEmpty()) {
             return new PageTokens(request).resume(read);
@@ -103,7 +105,7 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
      * Ends a query at its newest message, or it would never catch up with fast publishers. This
      * node's clock is no substitute, since a leader's may be ahead.
      */
-    private StreamRead bounded(StreamRead read) throws Refused {
+    StreamRead bounded(StreamRead read) throws Refused {
         if (read.newestFirst() || read.untilMillis() != Long.MAX_VALUE) {
             return read;
         }
@@ -114,7 +116,7 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
                 : read.between(read.sinceMillis(), newest.getFirst().arrivalMillis() + 1);
     }
 
-    private StreamPage fetch(StreamRead read) throws Refused {
+    StreamPage fetch(StreamRead read) throws Refused {
         long began = System.nanoTime();
         StreamPage page = Await.answer(store.read(read));
         while (page.unavailable()) {
@@ -135,6 +137,10 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
         return page;
     }
 
+    private String publisher(@Nullable String name) {
+        return name != null && access.showsPublishers() ? name : "";
+    }
+
     private StreamMessage describe(StreamEntry entry) {
         return StreamMessage.newBuilder()
                 .setTime(AdminViews.time(entry.arrivalMillis()))
@@ -144,8 +150,8 @@ record StreamQuery(StreamStore store, ReadStreamRequest request) {
                                         entry.qos(),
                                         entry.retain(),
                                         request.getPayloads() || !request.hasPayloads())
-                                .setPublisher(Objects.toString(entry.clientId(), "")))
-                .setUserName(Objects.toString(entry.user(), ""))
+                                .setPublisher(publisher(entry.clientId())))
+                .setUserName(publisher(entry.user()))
                 .setPartition(entry.partition())
                 .setOffset(entry.offset())
                 .build();

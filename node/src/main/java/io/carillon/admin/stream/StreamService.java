@@ -4,9 +4,12 @@ import com.google.rpc.Code;
 import io.carillon.admin.message.Topics;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admin.reply.TokenUsers;
 import io.carillon.api.Refused;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
+import io.carillon.api.v1.AggregateStreamRequest;
+import io.carillon.api.v1.AggregateStreamResponse;
 import io.carillon.api.v1.EraseStreamRequest;
 import io.carillon.api.v1.EraseStreamResponse;
 import io.carillon.api.v1.ListStreamsRequest;
@@ -37,9 +40,15 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     private final Connectors connectors;
     private final NodeFanOut nodes;
     private final InstantSource clock;
+    private final TokenUsers users;
 
     public StreamService(
-            StreamCatalog catalog, Connectors connectors, NodeFanOut nodes, InstantSource clock) {
+            StreamCatalog catalog,
+            Connectors connectors,
+            NodeFanOut nodes,
+            InstantSource clock,
+            TokenUsers users) {
+        this.users = users;
         this.catalog = catalog;
         this.connectors = connectors;
         this.nodes = nodes;
@@ -60,6 +69,12 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     @Override
     public void readStream(ReadStreamRequest request, StreamObserver<ReadStreamResponse> caller) {
         Reply.one(caller, () -> read(request));
+    }
+
+    @Override
+    public void aggregateStream(
+            AggregateStreamRequest request, StreamObserver<AggregateStreamResponse> caller) {
+        Reply.one(caller, () -> aggregate(request));
     }
 
     @Override
@@ -92,10 +107,26 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     }
 
     private ReadStreamResponse read(ReadStreamRequest request) throws Refused {
-        StreamSpec spec = find(request.getName());
-        TopicFilter filter =
-                filter(spec, request.getFilter().isEmpty() ? "#" : request.getFilter());
-        return new StreamQuery(catalog.store(), request).page(spec.id(), filter, clock.millis());
+        Selection selected = select(request.getName(), request.getFilter());
+        return new StreamQuery(catalog.store(), request, selected.access())
+                .page(selected.stream().id(), selected.topics(), clock.millis());
+    }
+
+    private AggregateStreamResponse aggregate(AggregateStreamRequest request) throws Refused {
+        Selection selected = select(request.getName(), request.getFilter());
+        return new StreamAggregation(catalog.store(), request, selected.access())
+                .page(selected.stream(), selected.topics(), clock.millis());
+    }
+
+    private record Selection(StreamSpec stream, TopicFilter topics, QueryAccess access) {}
+
+    private Selection select(String name, String filter) throws Refused {
+        StreamSpec spec = find(name);
+        String text = filter.isEmpty() ? "#" : filter;
+        return new Selection(
+                spec,
+                filter(spec, text),
+                QueryAccess.of(Reply.caller(), users, name, Topics.filter(text)));
     }
 
     private EraseStreamResponse erase(EraseStreamRequest request) throws Refused {

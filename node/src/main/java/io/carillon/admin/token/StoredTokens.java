@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Verifies API tokens against this node's copy of the store. */
 @AnyThread
@@ -98,7 +99,7 @@ public final class StoredTokens implements ApiTokens {
     }
 
     static Optional<Role> role(String word) {
-        return word.equals(Role.PUBLISH.toString()) ? Optional.of(Role.PUBLISH) : Role.of(word);
+        return Stream.of(Role.values()).filter(role -> role.toString().equals(word)).findFirst();
     }
 
     static boolean isExpired(ApiToken token, InstantSource clock) {

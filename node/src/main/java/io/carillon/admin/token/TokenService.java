@@ -164,14 +164,17 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
 
     private ApiToken update(ApiToken before, PutTokenRequest request) throws Refused {
         Optional<Role> role = StoredTokens.role(request.getRole());
-        require(role.isPresent(), "role must be read, operate, admin or publish");
-        boolean publishes = role.orElseThrow() == Role.PUBLISH;
+        require(role.isPresent(), "role must be read, operate, admin, publish or replay");
+        if (role.orElseThrow() == Role.REPLAY) {
+            MetadataCalls.require(store.features(), Capability.REPLAY_TOKENS, "the role replay");
+        }
+        boolean bound = role.orElseThrow().isBoundToUser();
         require(
-                !publishes || !request.getUser().isEmpty(),
-                "the role publish needs the user whose ACL applies");
+                !bound || !request.getUser().isEmpty(),
+                "the role " + request.getRole() + " needs the user whose ACL applies");
         require(
-                publishes || request.getUser().isEmpty(),
-                "only the role publish is restricted to a user's ACL; remove the user or change the role");
+                bound || request.getUser().isEmpty(),
+                "only the roles publish and replay are restricted to a user's ACL; remove the user or change the role");
         for (String text : List.of(request.getUser(), request.getDescription())) {
             require(
                     text.length() <= TEXT_LENGTH_MAX

@@ -15,7 +15,11 @@ class FilterType implements ValueType<String> {
             return TopicFilter.of(text).text();
         } catch (InvalidTopic _) {
             throw new InvalidValue(
-                    Types.quote(text) + " is not a topic filter such as devices/+/commands/#");
+                    Types.quote(text)
+                            + " is not a topic filter such as devices/+/commands/#"
+                            + (text.contains(",")
+                                    ? "; give several as a list, under filters"
+                                    : ""));
         }
     }
 

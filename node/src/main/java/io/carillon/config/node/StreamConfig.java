@@ -7,12 +7,14 @@ import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 import io.carillon.config.schema.Values;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * The keys {@code streams.NAME.*}: the stored history of some topics.
  *
+ * @param filter covers all {@code filters}
  * @param bytesMax of all partitions together
  * @param perTopicMax 0 for no limit
  * @param reserved whether {@code whenFull} is {@code reject}
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 public record StreamConfig(
         String name,
         String filter,
+        List<String> filters,
         int partitions,
         long ageMillisMax,
         long bytesMax,
@@ -34,10 +37,10 @@ public record StreamConfig(
     }
 
     private static final KeyGroup KEYS = new KeyGroup();
-    private static final Key<String> FILTER =
-            KEYS.optional(
-                    "streams.*.filter",
-                    new FilterType(),
+    private static final FilterKeys FILTER =
+            FilterKeys.declare(
+                    KEYS,
+                    "streams",
                     "dev/+/data",
                     "Topics to store; required. Readers subscribe to $stream/NAME/FILTER");
     private static final Key<Long> AGE =
@@ -81,7 +84,7 @@ public record StreamConfig(
     public String summary() {
         return name
                 + " "
-                + filter
+                + String.join(", ", filters)
                 + " partitions="
                 + partitions
                 + " maxAge="
@@ -100,7 +103,8 @@ public record StreamConfig(
     }
 
     private static StreamConfig one(String name, Values values, Problems problems) {
-        String filter = values.find(FILTER, FILTER.path(name)).orElse("");
+        List<String> filters = FILTER.read(name, values, problems);
+        String filter = FilterKeys.covering(filters);
         if (filter.isEmpty() || filter.startsWith("$share/") || filter.startsWith("$stream/")) {
             String given =
                     KEYS.all().stream()
@@ -111,12 +115,13 @@ public record StreamConfig(
             problems.add(
                     values.origin(given),
                     "set "
-                            + FILTER.path(name)
+                            + FILTER.one().path(name)
                             + " to a topic filter without $share/ or $stream/, such as dev/+/data");
         }
         return new StreamConfig(
                 name,
                 filter,
+                filters,
                 values.find(PARTITIONS, PARTITIONS.path(name)).orElseThrow(),
                 values.find(AGE, AGE.path(name)).orElseThrow(),
                 values.find(BYTES, BYTES.path(name)).orElseThrow(),

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys {@code workQueues.NAME.*}: a shared subscription group that owns its queue.
  *
+ * @param filter covers all {@code filters}
  * @param workers null if any client that may subscribe may work on it
  */
 public record WorkQueueConfig(
         String name,
         String filter,
+        List<String> filters,
         Strategy strategy,
         int inflightMax,
         long ackTimeoutMillis,
@@ -67,10 +69,10 @@ public record WorkQueueConfig(
     }
 
     private static final KeyGroup KEYS = new KeyGroup();
-    private static final Key<String> FILTER =
-            KEYS.optional(
-                    "workQueues.*.filter",
-                    new FilterType(),
+    private static final FilterKeys FILTER =
+            FilterKeys.declare(
+                    KEYS,
+                    "workQueues",
                     "jobs/#",
                     "Topics to queue; required. Workers subscribe to $share/NAME/FILTER");
     private static final Key<Strategy> STRATEGY =
@@ -179,7 +181,8 @@ public record WorkQueueConfig(
     }
 
     private static WorkQueueConfig one(String name, Values values, Problems problems) {
-        String filter = values.find(FILTER, FILTER.path(name)).orElse("");
+        List<String> filters = FILTER.read(name, values, problems);
+        String filter = FilterKeys.covering(filters);
         if (filter.isEmpty() || filter.startsWith("$share/")) {
             String given =
                     KEYS.all().stream()
@@ -190,7 +193,7 @@ public record WorkQueueConfig(
             problems.add(
                     values.origin(given),
                     "set "
-                            + FILTER.path(name)
+                            + FILTER.one().path(name)
                             + " to a topic filter without $share/, such as jobs/#");
         }
         Optional<List<String>> users = values.find(USERS, USERS.path(name));
@@ -198,6 +201,7 @@ public record WorkQueueConfig(
         return new WorkQueueConfig(
                 name,
                 filter,
+                filters,
                 values.find(STRATEGY, STRATEGY.path(name)).orElseThrow(),
                 values.find(INFLIGHT, INFLIGHT.path(name)).orElseThrow(),
                 values.find(ACK_TIMEOUT, ACK_TIMEOUT.path(name)).orElseThrow(),

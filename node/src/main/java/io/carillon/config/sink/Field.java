@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the level of {@link Kind#LEVEL}, the name of {@link Kind#PROPERTY}, the members and
  *     indexes of {@link Kind#JSON}; else empty
- * @param epoch the unit of an epoch time that is converted to ISO 8601; null for no conversion
+ * @param epoch the unit of an epoch time that is converted to ISO 8601; null for no conversion.
+ *     {@link Kind#TIME} is converted the other way
  */
 public record Field(Kind kind, List<String> path, @Nullable TimeUnit epoch) {
     private static final Pattern LEVEL = Pattern.compile("topic\\[(\\d{1,4})]");
@@ -60,6 +61,11 @@ public record Field(Kind kind, List<String> path, @Nullable TimeUnit epoch) {
         PROPERTIES
     }
 
+    /** Whether its conversion fails for every message. */
+    public boolean isNeverATime() {
+        return epoch != null && (kind == Kind.ID || kind == Kind.RETAIN || kind == Kind.PROPERTIES);
+    }
+
     /** The index of the brace that closes the field at {@code start}, or -1. */
     static int end(String source, int start) {
         Matcher field = UP_TO_BRACE.matcher(source).region(start, source.length());
@@ -93,7 +99,10 @@ public record Field(Kind kind, List<String> path, @Nullable TimeUnit epoch) {
                 Types.quote("${" + name + "}")
                         + " is not a message field; use "
                         + String.join(", ", new TreeSet<>(PLAIN.keySet()))
-                        + ", topic[N], payload.MEMBER, payload[\"MEMBER\"] or property.NAME");
+                        + ", topic[N], payload.MEMBER, payload[\"MEMBER\"] or property.NAME"
+                        + (name.contains("|")
+                                ? "; the conversions are |epochSeconds and |epochMillis"
+                                : ""));
     }
 
     private static List<String> steps(String name) {

@@ -8,21 +8,36 @@ import io.carillon.config.schema.Types;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A web service.
  *
  * @param array true for a JSON array of messages in each request, false for one message
+ * @param format of a batch with one line per message
  * @param body of a request, or of an element of the array; empty for the standard one
  * @param tokenHeader carries a password that has no user
  */
 public record HttpConfig(
         UrlTemplate url,
         boolean array,
+        Optional<Format> format,
+        InfluxConfig influx,
         Optional<Template> body,
         Map<String, Template> headers,
         String tokenHeader)
         implements TargetConfig {
+    /** The formats with one line per message. */
+    public enum Format {
+        NDJSON,
+        INFLUX
+    }
+
+    private static final Pattern WRITE_PATH = Pattern.compile(".*/(write|write_lp|telegraf)");
+    private static final Pattern TAGGED_POINT = Pattern.compile("[\\w.-]++,\\w++=\\S++ \\w++=");
+    private static final Pattern COARSE_PRECISION =
+            Pattern.compile("[?&]precision=(?!(n|ns|nanosecond|auto)(&|$))");
+
     private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9-]{1,64}");
     private static final Pattern OWN_HEADERS =
             Pattern.compile(
@@ -43,6 +58,7 @@ public record HttpConfig(
                     Types.BOOLEAN,
                     "false",
                     "Send a JSON array of messages per request instead of a single message");
+
     private static final Key<Template> BODY =
             KEYS.optional(
                     "sinks.*.http.body",
@@ -64,6 +80,13 @@ public record HttpConfig(
                     "Header for a password without a user: Authorization sends it as a bearer token, any other"
                             + " header verbatim");
 
+    private static final Key<Format> FORMAT =
+            KEYS.optional(
+                    "sinks.*.http.format",
+                    Types.choice(Format.class),
+                    "influx",
+                    "Send batches with one line per message: ndjson, or influx (line protocol)");
+
     static boolean asksForTls(SinkValues sink) {
         return sink.find(URL).filter(UrlTemplate::isSecure).isPresent();
     }
@@ -71,11 +94,20 @@ public record HttpConfig(
     static Optional<TargetConfig> from(SinkValues sink, SinkLogin login) {
         sink.find(URL).ifPresent(url -> checkUrl(sink, url, login));
         sink.entries(HEADERS).forEach((name, value) -> checkHeader(sink, name, value));
-        if (sink.get(ARRAY)
+        if (sink.get(ARRAY) && sink.find(FORMAT).isPresent()) {
+            sink.refuse(FORMAT, "and " + sink.path("http.array") + " are both set; remove one");
+        }
+        if (isInflux(sink) && sink.find(BODY).isPresent()) {
+            sink.refuse(
+                    BODY,
+                    "does not apply to line protocol; use " + sink.path("http.influx.fields"));
+        } else if (isBatched(sink)
                 && sink.find(BODY)
                         .filter(body -> !body.isJson() && body.onlyField() == null)
                         .isPresent()) {
-            sink.refuse(BODY, "has to be JSON or one field, since it is an element of an array");
+            sink.refuse(
+                    BODY,
+                    "has to be JSON or one field, since it is an element of an array or a line of NDJSON");
         }
         if (OWN_HEADERS.matcher(sink.get(TOKEN_HEADER)).matches()) {
             sink.refuse(TOKEN_HEADER, "is set by the sink itself; choose another");
@@ -86,13 +118,28 @@ public record HttpConfig(
                                 new HttpConfig(
                                         url,
                                         sink.get(ARRAY),
+                                        sink.find(FORMAT),
+                                        InfluxConfig.from(sink),
                                         sink.find(BODY),
                                         sink.entries(HEADERS),
                                         sink.get(TOKEN_HEADER)));
     }
 
+    static boolean isInflux(SinkValues sink) {
+        return sink.find(FORMAT).equals(Optional.of(Format.INFLUX));
+    }
+
+    private static boolean isBatched(SinkValues sink) {
+        return sink.get(ARRAY) || sink.find(FORMAT).isPresent();
+    }
+
     private static void checkUrl(SinkValues sink, UrlTemplate url, SinkLogin login) {
-        if (sink.get(ARRAY) && url.hasFields()) {
+        if (isInflux(sink) && COARSE_PRECISION.matcher(url.query().source()).find()) {
+            sink.refuse(
+                    URL,
+                    "sets a precision, but the sink writes nanoseconds; remove that parameter");
+        }
+        if (isBatched(sink) && url.hasFields()) {
             sink.refuse(
                     URL,
                     "uses a message field, but a request contains many messages; move the field to the body");
@@ -120,7 +167,7 @@ public record HttpConfig(
                             + " or passwordFile";
         } else if (!HEADER_TEXT.matcher(String.join("", value.texts())).matches()) {
             cause = "has characters outside ASCII, which HTTP headers do not allow";
-        } else if (sink.get(ARRAY) && !value.fields().isEmpty()) {
+        } else if (isBatched(sink) && !value.fields().isEmpty()) {
             cause =
                     "uses a message field, but a request contains many messages; move the field to the body";
         }
@@ -139,7 +186,32 @@ public record HttpConfig(
 
     @Override
     public boolean takesBatches() {
-        return array;
+        return array || format.isPresent();
+    }
+
+    /** Whether the body is a text template that builds points for InfluxDB. */
+    public boolean hasLineProtocolBody() {
+        return body.filter(each -> !each.isJson() && each.onlyField() == null)
+                .map(each -> String.join("x", each.texts()))
+                .filter(
+                        sample ->
+                                TAGGED_POINT.matcher(sample).lookingAt()
+                                        || (sample.contains("=")
+                                                && sample.contains(" ")
+                                                && WRITE_PATH
+                                                        .matcher(url.path().source())
+                                                        .matches()))
+                .isPresent();
+    }
+
+    @Override
+    public Stream<Template> templates() {
+        return Stream.of(
+                        Stream.of(url.path(), url.query()),
+                        body.stream(),
+                        headers.values().stream(),
+                        influx.templates())
+                .flatMap(each -> each);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Topics of Kafka.
@@ -208,6 +209,11 @@ public record KafkaConfig(
                                         + sink.path("tls"));
             }
         }
+    }
+
+    @Override
+    public Stream<Template> templates() {
+        return Stream.concat(Stream.of(topic, key, value), headers.values().stream());
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A table of PostgreSQL.
@@ -120,6 +121,11 @@ public record PostgresConfig(
                                         key,
                                         zone,
                                         sink.get(ROUND)));
+    }
+
+    @Override
+    public Stream<Template> templates() {
+        return columns.values().stream();
     }
 
     @Override

@@ -150,7 +150,8 @@ public final class SinkKeys {
                     TLS.group(),
                     PostgresConfig.KEYS,
                     KafkaConfig.KEYS,
-                    HttpConfig.KEYS);
+                    HttpConfig.KEYS,
+                    InfluxConfig.KEYS);
 
     private SinkKeys() {}
 
@@ -227,6 +228,14 @@ public final class SinkKeys {
                             "sink %s needs one target, not %d: %s, kafka.servers or http.url"
                                     .formatted(sink.name(), given, sink.path("postgres.url")));
             return Optional.empty();
+        }
+        if (sink.hasAny(InfluxConfig.KEYS) && !HttpConfig.isInflux(sink)) {
+            sink.problems()
+                    .add(
+                            sink.path("http.influx")
+                                    + " needs "
+                                    + sink.path("http.format")
+                                    + ": influx");
         }
         if (sink.hasAny(PostgresConfig.KEYS)) {
             return PostgresConfig.from(sink);

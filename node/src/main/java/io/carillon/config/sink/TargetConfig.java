@@ -1,5 +1,7 @@
 package io.carillon.config.sink;
 
+import java.util.stream.Stream;
+
 /** Where a sink's messages go. */
 public sealed interface TargetConfig permits KafkaConfig, PostgresConfig, HttpConfig {
     /** The word of the configuration. */
@@ -7,6 +9,8 @@ public sealed interface TargetConfig permits KafkaConfig, PostgresConfig, HttpCo
 
     /** Its address for people, without secrets. */
     String address();
+
+    Stream<Template> templates();
 
     /** False if it takes one message at a time. */
     default boolean takesBatches() {

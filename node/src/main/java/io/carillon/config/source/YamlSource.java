@@ -3,6 +3,7 @@ package io.carillon.config.source;
 import static io.carillon.config.schema.Types.quote;
 
 import io.carillon.config.schema.Items;
+import io.carillon.config.schema.ListAlias;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Setting;
@@ -127,7 +128,10 @@ public final class YamlSource {
     private boolean end() {
         Level level = open.pop();
         if (level.items != null) {
-            add(level.path, Items.join(",", level.items), level.line);
+            add(
+                    level.items.size() > 1 ? ListAlias.ofList(level.path) : level.path,
+                    Items.join(",", level.items),
+                    level.line);
         }
         return true;
     }

@@ -22,6 +22,7 @@ import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
+import io.carillon.shard.stream.StreamCensus;
 import io.carillon.shard.stream.StreamCopier;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
@@ -31,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
@@ -65,8 +67,14 @@ public final class Resharder {
      * @param sessions persistent ones, with the queues of sinks and bridges
      * @param inHeap sessions and wills that are not evicted
      * @param expired sessions that have expired since the backup
+     * @param streams the number of messages by the stream's name
      */
-    public record Result(long sessions, long inHeap, long retainedMessages, long expired) {}
+    public record Result(
+            long sessions,
+            long inHeap,
+            long retainedMessages,
+            long expired,
+            Map<String, Long> streams) {}
 
     private interface Pass {
         void row(int shard, RowKind kind, byte[] key, byte[] value);
@@ -82,6 +90,7 @@ public final class Resharder {
     private final FeatureCopier features;
     private final OutboxDeduplication outbox;
     private final Totals[] retained;
+    private final StreamCensus streams = new StreamCensus();
 
     private Resharder(
             BufferedStore target,
@@ -159,7 +168,10 @@ public final class Resharder {
             case DELAYED -> features.copyDelayed(key, value);
             case OUTBOX -> features.copyOutbox(key, value);
             case PRESENCE -> features.copyPresence(value);
-            case STREAM -> StreamCopier.copy(key, value, retained.length, target.batch());
+            case STREAM -> {
+                StreamCopier.copy(key, value, retained.length, target.batch());
+                streams.add(key, value);
+            }
             case METADATA -> metadata.add(key, value, target.batch());
             case UNKNOWN ->
                     throw new StorageException(
@@ -256,6 +268,7 @@ public final class Resharder {
                 sessions.finish(),
                 sessions.inHeap(),
                 Arrays.stream(retained).mapToLong(Totals::messages).sum(),
-                sessions.expired());
+                sessions.expired(),
+                streams.messagesByName());
     }
 }

@@ -39,6 +39,10 @@ public record StreamKeys(int shard, long stream, int partition, boolean spread) 
                 : 0;
     }
 
+    public static long streamOf(byte[] key) {
+        return ByteBuffer.wrap(key).getLong(KIND_BYTES);
+    }
+
     public static int partitionOf(byte[] key) {
         return ByteBuffer.wrap(key).getShort(KIND_BYTES + Long.BYTES) & ~SPREAD;
     }

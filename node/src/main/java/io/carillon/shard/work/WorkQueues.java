@@ -155,7 +155,11 @@ public final class WorkQueues {
             return null;
         }
         if (mayWrite) {
-            subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
+            subscribe(
+                    stored,
+                    spec.config().filters().stream()
+                            .map(each -> new Subscription(TopicFilter.of(each), OPTIONS, 0))
+                            .toList());
             stored.partition().advanceGrowth(spec.config().strategy().isSticky());
         }
         queue =
@@ -203,15 +207,17 @@ public final class WorkQueues {
         return client.requireSubscriber();
     }
 
-    private void subscribe(DurableSubscriber queue, Subscription wanted) {
-        if (List.copyOf(queue.session().subscriptions().values()).equals(List.of(wanted))) {
+    private void subscribe(DurableSubscriber queue, List<Subscription> wanted) {
+        if (Set.copyOf(queue.session().subscriptions().values()).equals(Set.copyOf(wanted))) {
             return;
         }
         ClientEffects effects = new ClientEffects(shard, queue.client());
-        queue.session().subscribe(wanted, effects);
-        shard.trie().subscribe(queue, wanted);
+        for (Subscription each : wanted) {
+            queue.session().subscribe(each, effects);
+            shard.trie().subscribe(queue, each);
+        }
         for (Subscription each : List.copyOf(queue.session().subscriptions().values())) {
-            if (!each.equals(wanted)) {
+            if (!wanted.contains(each)) {
                 queue.session().unsubscribe(each.filter().text(), effects);
                 shard.trie().unsubscribe(queue, each.filter());
             }

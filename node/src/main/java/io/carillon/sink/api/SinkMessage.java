@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A queued message with the values that templates can name. One thread. */
 public final class SinkMessage {
     private final String queueId;
+    private final int queueIndex;
     private final Queued queued;
     private final Message message;
     private final Stamp stamp;
@@ -29,11 +30,21 @@ public final class SinkMessage {
      * @param nowMillis its time if it has no stamp
      */
     public SinkMessage(String queueId, Queued queued, long nowMillis) {
+        this(queueId, 0, queued, nowMillis);
+    }
+
+    public SinkMessage(String queueId, int queueIndex, Queued queued, long nowMillis) {
+        this.queueIndex = queueIndex;
         this.queueId = queueId;
         this.queued = queued;
         this.message = Objects.requireNonNull(queued.message());
         Stamp stored = Stamp.of(message);
         this.stamp = stored == null ? new Stamp(nowMillis, null, null) : stored;
+    }
+
+    /** Which of the sink's parallel queues it is in. */
+    public int queueIndex() {
+        return queueIndex;
     }
 
     public Queued queued() {
@@ -86,7 +97,7 @@ public final class SinkMessage {
      *
      * @throws RecordRefused if it is none
      */
-    JsonElement json() throws RecordRefused {
+    public JsonElement json() throws RecordRefused {
         if (json == null) {
             String text = text();
             json = text == null ? null : StrictJson.parse(text);

@@ -98,8 +98,12 @@ public final class Templates {
                 && member(message.json(), only.path()) != null;
     }
 
-    private static JsonElement json(Field field, SinkMessage message) throws RecordRefused {
-        return field.epoch() == null ? rawJson(field, message) : string(text(field, message));
+    public static JsonElement json(Field field, SinkMessage message) throws RecordRefused {
+        TimeUnit unit = field.epoch();
+        if (unit != null && field.kind() == Field.Kind.TIME) {
+            return new JsonPrimitive(unit.convert(message.stamp().millis(), TimeUnit.MILLISECONDS));
+        }
+        return unit == null ? rawJson(field, message) : string(text(field, message));
     }
 
     private static JsonElement string(@Nullable String text) {
@@ -124,6 +128,9 @@ public final class Templates {
         TimeUnit unit = field.epoch();
         if (text == null || unit == null) {
             return text;
+        }
+        if (field.kind() == Field.Kind.TIME) {
+            return json(field, message).getAsString();
         }
         Instant time = EpochTime.parse(text.strip(), unit);
         if (time == null) {

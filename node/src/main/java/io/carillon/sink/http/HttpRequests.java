@@ -58,13 +58,15 @@ final class HttpRequests {
                     Template.of("${time}"));
 
     private final HttpConfig config;
+    private final boolean lineProtocolBody;
     private final Map<String, Template> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final HttpHeaders common = new DefaultHttpHeaders().set("User-Agent", "Carillon");
 
     HttpRequests(HttpConfig config, TargetSetup setup) throws IOException {
         this.config = config;
 
-        if (!config.array()) {
+        this.lineProtocolBody = config.hasLineProtocolBody();
+        if (!config.takesBatches()) {
             headers.putAll(STANDARD_HEADERS);
         }
         headers.putAll(config.headers());
@@ -105,12 +107,12 @@ final class HttpRequests {
                 all.set(header.getKey(), value.strip());
             }
         }
-        if (config.array()) {
+        if (config.takesBatches()) {
             all.set("Idempotency-Key", first.id() + "+" + messages.size());
         }
         byte[] body =
-                config.array()
-                        ? array(messages)
+                config.takesBatches()
+                        ? batch(messages)
                         : body(first, all.get(CONTENT_TYPE, "").startsWith(FORM));
         if (!all.contains(CONTENT_TYPE)) {
             all.set(CONTENT_TYPE, contentType(first, body));
@@ -140,6 +142,9 @@ final class HttpRequests {
     }
 
     private String contentType(SinkMessage message, byte[] body) {
+        if (config.format().isPresent()) {
+            return isInflux() ? "text/plain; charset=utf-8" : "application/x-ndjson";
+        }
         Template template = config.body().orElse(PAYLOAD);
         if (config.array() || template.isJson()) {
             return JSON;
@@ -173,18 +178,40 @@ final class HttpRequests {
             return encoded(template, message).getBytes(UTF_8);
         }
         byte[] body = Templates.bytes(template, message);
+        if (lineProtocolBody
+                && body != null
+                && lines(new String(body, UTF_8)) > lines(String.join("x", template.texts()))) {
+            throw new RecordRefused(
+                    "a line break in a value would start another point; set http.format to influx",
+                    message);
+        }
         return body == null ? new byte[0] : body;
     }
 
-    private byte[] array(List<SinkMessage> messages) throws RecordRefused {
-        StringJoiner array = new StringJoiner(",", "[", "]");
+    private static long lines(String text) {
+        return text.lines().filter(line -> !line.isBlank()).count();
+    }
+
+    private boolean isInflux() {
+        return config.format().orElse(null) == HttpConfig.Format.INFLUX;
+    }
+
+    private byte[] batch(List<SinkMessage> messages) throws RecordRefused {
+        StringJoiner batch =
+                config.array() ? new StringJoiner(",", "[", "]") : new StringJoiner("\n", "", "\n");
         for (SinkMessage message : messages) {
-            array.add(
-                    Templates.json(
-                            config.body()
-                                    .orElseGet(() -> message.text() == null ? OF_BYTES : OF_TEXT),
-                            message));
+            batch.add(
+                    isInflux() ? new LineProtocol(config.influx(), message).line() : json(message));
         }
-        return array.toString().getBytes(UTF_8);
+        return batch.toString().getBytes(UTF_8);
+    }
+
+    private String json(SinkMessage message) throws RecordRefused {
+        String json =
+                Templates.json(
+                        config.body().orElseGet(() -> message.text() == null ? OF_BYTES : OF_TEXT),
+                        message);
+        // Values are escaped, so any line break is the template's own whitespace.
+        return config.array() ? json : json.replace('\n', ' ').replace('\r', ' ');
     }
 }

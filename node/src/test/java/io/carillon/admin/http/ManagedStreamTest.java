@@ -268,7 +268,7 @@ final class ManagedStreamTest {
         new Random(1).nextBytes(binary);
         try (RawClient device = RawClient.ofOneConnection("@device", MqttVersion.V5)) {
             device.connect(node.broker().address("tcp"));
-            for (String text : List.of("-3.5", "-1+cmd", "a,\"b\"\nç", "\033[2J")) {
+            for (String text : List.of("-3.5", "-1+cmd", "+21.5", "a,\"b\"\nç", "\033[2J")) {
                 device.publish("=t", text.getBytes(UTF_8), QoS.AT_LEAST_ONCE, false);
                 device.connection().expect(Puback.class);
             }
@@ -283,6 +283,7 @@ final class ManagedStreamTest {
                 List.of(
                         "\"'=t\",\"-3.5\",\"text\",4,1,\"false\",\"'@device\"",
                         "\"'-1+cmd\"",
+                        "\"+21.5\"",
                         "\"a,\"\"b\"\"\nç\"",
                         "\"G1sySg==\",\"base64\"")) {
             assertTrue(csv.contains(cells), csv);

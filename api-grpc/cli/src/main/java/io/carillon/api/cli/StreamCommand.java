@@ -29,6 +29,13 @@ final class StreamCommand extends DefinitionCommand {
         return ConnectorCalls.streams(ctl.calls());
     }
 
+    /** Older nodes report only one. */
+    private static String filters(StreamInfo stream) {
+        return stream.getFiltersCount() == 0
+                ? stream.getFilter()
+                : String.join(", ", stream.getFiltersList());
+    }
+
     @Command(description = CREATE)
     void create(@Mixin Settings settings) {
         createFrom(settings);
@@ -102,7 +109,7 @@ final class StreamCommand extends DefinitionCommand {
             int unavailable = each.getUnavailablePartitions();
             table.row(
                     each.getName(),
-                    each.getOrphaned() ? Cell.notable("no definition") : each.getFilter(),
+                    each.getOrphaned() ? Cell.notable("no definition") : filters(each),
                     each.getMessages(),
                     Texts.bytes(each.getBytes()),
                     Texts.bytes(each.getMaxBytes()),

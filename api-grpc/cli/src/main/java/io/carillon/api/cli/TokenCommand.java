@@ -65,13 +65,14 @@ final class TokenCommand {
             @Parameters(
                             index = "1",
                             paramLabel = "ROLE",
-                            description = "read, operate, admin or publish.")
+                            description = "read, operate, admin, publish or replay.")
                     String role,
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "For the role publish: the user whose ACL applies.")
+                            description =
+                                    "For the roles publish and replay: the user whose ACL applies.")
                     String user,
             @Option(
                             names = "--ttl",

@@ -1,0 +1,45 @@
+package io.carillon.admin.connector;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.config.Mistake;
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.connector.Definition;
+import io.carillon.metadata.Capability;
+import io.carillon.metadata.MetadataStore;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects a change that parses but cannot work. */
+final class DefinitionChecks {
+    private DefinitionChecks() {}
+
+    /** Returns warnings. What the stored definition already had does not block other changes. */
+    static List<String> check(
+            @Nullable Definition<?> stored, Definition<?> next, MetadataStore store)
+            throws Refused {
+        if (next.settings().containsKey("filters")) {
+            MetadataCalls.require(store.features(), Capability.FILTER_LISTS, "a list of filters");
+        }
+        if (next.settings().containsKey("http.format")) {
+            MetadataCalls.require(
+                    store.features(), Capability.HTTP_SINK_FORMATS, "a sink's http.format");
+        }
+        List<Mistake> known = stored == null ? List.of() : Mistake.in(stored.config());
+        List<String> warnings = new ArrayList<>();
+        for (Mistake each : Mistake.in(next.config())) {
+            if (each.certain() && !known.contains(each)) {
+                throw new Refused(Code.INVALID_ARGUMENT, each.message());
+            }
+            warnings.add(each.message());
+        }
+        if (next.config() instanceof WorkQueueConfig queue && queue.filters().size() > 1) {
+            warnings.add(
+                    "workers must subscribe to $share/%s/%s, which covers all filters"
+                            .formatted(queue.name(), queue.filter()));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,99 @@
+package io.carillon.config;
+
+import io.carillon.config.node.StreamConfig;
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.config.schema.Types;
+import io.carillon.config.sink.Field;
+import io.carillon.config.sink.HttpConfig;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.TargetConfig;
+import io.carillon.config.sink.Template;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid setting of a stream, work queue or sink that will not do what its author meant. Parsers
+ * accept these, because existing definitions must still load.
+ *
+ * @param certain whether the API rejects it in a new definition, rather than warns
+ */
+public record Mistake(String message, boolean certain) {
+    public static List<Mistake> in(Object config) {
+        Stream<Mistake> found =
+                switch (config) {
+                    case StreamConfig stream -> inFilters(stream.filters(), "filters");
+                    case WorkQueueConfig queue -> inFilters(queue.filters(), "filters");
+                    case SinkConfig sink ->
+                            Stream.concat(
+                                    inFilters(
+                                            sink.topics().stream().map(TopicFilter::text).toList(),
+                                            "topics"),
+                                    inTarget(sink.target()));
+                    default -> Stream.empty();
+                };
+        return found.toList();
+    }
+
+    private static Stream<Mistake> inFilters(List<String> filters, String key) {
+        return filters.stream().flatMap(each -> Stream.ofNullable(inFilter(each, key)));
+    }
+
+    private static @Nullable Mistake inFilter(String filter, String key) {
+        boolean comma = filter.contains(",");
+        List<String> parts =
+                Stream.of(filter.split(comma ? "," : "[;|\\s]+")).map(String::strip).toList();
+        // Topics may have these characters, as in sites/Paris, TX/#.
+        boolean repeats =
+                parts.size() > 1
+                        && parts.stream().allMatch(each -> each.contains("/"))
+                        && parts.stream().map(each -> each.split("/", 2)[0]).distinct().count()
+                                == 1;
+        if (comma || repeats) {
+            boolean spacedWildcards =
+                    filter.contains(", ")
+                            && parts.stream()
+                                    .allMatch(each -> each.contains("+") || each.contains("#"))
+                            && !filter.matches(".*, [^/]*/#");
+            return new Mistake(
+                    "%s is one topic filter; for several, set %s to the list [%s]"
+                            .formatted(
+                                    Types.quote(filter),
+                                    key,
+                                    parts.stream()
+                                            .map(each -> '"' + each + '"')
+                                            .collect(Collectors.joining(", "))),
+                    repeats || spacedWildcards);
+        }
+        if (filter.contains("*") || filter.contains("${") || filter.endsWith("/>")) {
+            return new Mistake(
+                    Types.quote(filter)
+                            + " has characters that match only themselves; the wildcards are + for one level and # for the rest",
+                    false);
+        }
+        return null;
+    }
+
+    private static Stream<Mistake> inTarget(TargetConfig target) {
+        List<Mistake> found = new ArrayList<>();
+        if (target.templates()
+                .map(Template::fields)
+                .flatMap(List::stream)
+                .anyMatch(Field::isNeverATime)) {
+            found.add(
+                    new Mistake(
+                            "id, retain and properties are never epoch times; use ${time|epochMillis} or ${payload.MEMBER|epochMillis}",
+                            true));
+        }
+        if (target instanceof HttpConfig http && http.hasLineProtocolBody()) {
+            found.add(
+                    new Mistake(
+                            "http.body does not escape values for InfluxDB's line protocol; set http.format to influx",
+                            false));
+        }
+        return found.stream();
+    }
+}

@@ -1,0 +1,46 @@
+package io.carillon.shard.stream;
+
+import io.carillon.shard.store.StreamKeys;
+import io.carillon.stream.StreamId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts the messages of each stream from its rows, in any order. */
+public final class StreamCensus {
+    private final Map<Long, StreamId> ids = new HashMap<>();
+    private final Map<Long, Long> messages = new HashMap<>();
+
+    public void add(byte[] key, byte[] value) {
+        long stream = StreamKeys.streamOf(key);
+        if (StreamKeys.kindOf(key) == StreamKeys.CHECKPOINT) {
+            ids.put(stream, Checkpoint.decode(value).id.stream());
+        } else if (StreamKeys.kindOf(key) == StreamKeys.LOG) {
+            // A checkpoint's total omits the newest messages.
+            messages.merge(
+                    stream,
+                    (long) PartitionLog.decode(value, StreamKeys.partitionOf(key)).size(),
+                    Long::sum);
+        }
+    }
+
+    public Map<String, Long> messagesByName() {
+        Map<String, Long> totals = new TreeMap<>();
+        ids.forEach(
+                (key, id) -> {
+                    if (!isDeleted(id)) {
+                        totals.merge(id.name(), messages.getOrDefault(key, 0L), Long::sum);
+                    }
+                });
+        return totals;
+    }
+
+    /** A backup can have rows of a recreated stream that its leaders had not dropped yet. */
+    private boolean isDeleted(StreamId id) {
+        return ids.values().stream()
+                .anyMatch(
+                        each ->
+                                each.name().equals(id.name())
+                                        && each.generation() > id.generation());
+    }
+}
