@@ -59,7 +59,7 @@ final class NamesTest {
                                     // Hazelcast makes its clock by that.
                                     "io.carillon.cluster.membership.HazelcastClock",
                                     // PostgreSQL's driver makes its socket factory by that.
-                                    "io.carillon.sink.postgres.PostgresTls",
+                                    "io.carillon.remote.PostgresTls",
                                     // For tests: in a jar that the modules share.
                                     "io.carillon.generated.GeneratedFile"))
                     .should()
@@ -81,6 +81,7 @@ final class NamesTest {
                                     "io.carillon.config.schema.Types",
                                     "io.carillon.sink.kafka.KafkaSettings",
                                     "io.carillon.auth.certificate.CertificateCheck",
+                                    "io.carillon.auth.webhook.HttpRequests",
                                     "io.carillon.net.listen.BoundListener",
                                     // So are those of carillonctl's options and colours.
                                     "io.carillon.api.cli.Carillonctl",

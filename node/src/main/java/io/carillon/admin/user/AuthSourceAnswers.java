@@ -26,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -182,7 +181,11 @@ public record AuthSourceAnswers(String node, SourceChain chain, Runnable invalid
     private static AuthSourceResult.Builder describe(LoginAnswer answer) {
         Grant grant = answer.grant();
         return result(
-                answer.result().name().toLowerCase(Locale.ROOT),
+                switch (answer.result()) {
+                    case ALLOW -> "allow";
+                    case DENY -> "deny";
+                    case IGNORE -> "ignore";
+                },
                 answer.detail()
                         + (grant.attributes().isEmpty()
                                 ? ""
