@@ -319,3 +319,14 @@ groups:
           description: "{{ $value | humanize }} messages were rejected by a worker or reached maxDeliveries."
           panel: Storage / Work queue backlog
           runbook: "Fix the workers, then run carillonctl work-queue replay. A full dead-letter queue blocks the work queue."
+
+      - alert: CarillonStreamReaderLagging
+        expr: max by (job, reader) (carillon_stream_reader_retention_percent) > 75
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Retention is about to overtake stream reader {{ $labels.reader }}"
+          description: "Its oldest unread message has used {{ $value | humanize }}% of the stream's maxAge or maxBytes."
+          panel: Storage / Stream reader lag
+          runbook: "See `carillonctl stream readers`. Start or speed up the reader, or raise the stream's maxAge and maxBytes."

@@ -1,4 +1,4 @@
-/** @import { ListStreamsResponse, StreamInfo } from 'carillon' */
+/** @import { ListStreamsResponse, StreamInfo, StreamReaderInfo } from 'carillon' */
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
@@ -11,10 +11,22 @@ import { html } from '../toolkit.js';
 
 const ERASE = 'StreamService/EraseStream';
 
+/** @type {Record<string, (reader: StreamReaderInfo) => unknown>} */
+const READER_COLUMNS = {
+  Reader: (each) => name(each.reader),
+  Subscription: (each) => name(each.filter),
+  '>Messages behind': (each) => count(each.lagMessages),
+  '>Lag': (each) => duration(each.lag),
+  '>Retention used': ({ retentionPercent }) =>
+    retentionPercent > 75 ? badge('warn', `${retentionPercent}%`) : `${retentionPercent}%`,
+};
+
 /** @param {View} view */
 export function streams(view) {
   /** @type {ListStreamsResponse | undefined} */
   let found;
+  /** @type {StreamReaderInfo[]} */
+  let readers = [];
   /** @type {Record<string, (stream: StreamInfo) => unknown>} */
   const columns = {
     Name: (each) => html`<a href=${address('stream', { name: each.name })}>${name(each.name)}</a>`,
@@ -27,16 +39,19 @@ export function streams(view) {
       unavailablePartitions ? badge('bad', `${unavailablePartitions} of ${partitions} unavailable`) : partitions,
     ...(may(ERASE) && { Actions: (each) => view.button('Erase', ERASE, () => erase(each.name)) }),
   };
+  const lag = () => html`<section><h2>Readers</h2>${table('Readers', readers, READER_COLUMNS, '')}</section>`;
   const add = may('ConnectorService/PutStream') ? html`<a class="button" href="#/stream">Add stream</a>` : '';
   view.show(
     () => html`${heading('Streams', add)}
       <section>
         ${missing(found)}
         ${table('Streams', found?.streams, columns, 'No streams. A stream keeps the history of its topics.')}
-      </section>`,
+      </section>
+      ${readers.length ? lag() : ''}`,
   );
   view.poll(3000, async () => {
     found = await call('StreamService/ListStreams');
+    ({ readers } = await call('StreamService/ListStreamReaders'));
   });
 }
 

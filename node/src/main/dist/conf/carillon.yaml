@@ -736,6 +736,8 @@ streams:
     #maxMessagesPerTopic: 0
     # Logs over which the topics are spread; cannot be changed later
     #partitions: 16
+    # Topic levels, from 1, whose messages stay in order; by default the whole topic; cannot be changed later
+    #partitionKey: '2' # example
 
 # Bridges to other brokers, by name.
 bridges:

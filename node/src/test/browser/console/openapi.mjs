@@ -95,8 +95,10 @@ function managementRequests(plant) {
     ...connector('WorkQueue', 'work_queues', { filter: 'unused' }),
     ...connector('Stream', 'streams', { filter: 'unused' }),
     get_streams_name_messages: { name: 'api' },
+    get_streams_name_readers: { name: 'api' },
     delete_streams_name_messages: { name: 'api', filter: '#', dryRun: true },
     StreamService_ReadStream: { name: 'api' },
+    StreamService_SeekStreamReader: { name: 'api', reader: 'api-reader', to: 'latest' },
     StreamService_EraseStream: { name: 'api', filter: '#' },
     get_streams_name_aggregates: { name: 'api' },
     StreamService_AggregateStream: { name: 'api' },
@@ -157,6 +159,7 @@ export async function checkDocument(plant) {
   await plant.call('ConnectorService/PutWorkQueue', { name: 'kept', config: { filter: 'unused' } });
   await plant.call('ConnectorService/PutStream', { name: 'kept', config: { filter: 'unused' } });
   await plant.call('ConnectorService/PutStream', { name: 'api', config: { filter: 'api/a' } });
+  await plant.call('ClientService/AddSubscription', { clientId: 'api-reader', filter: '$stream/api/#' });
 
   for (const operation of ['delete_delayed_id', 'DelayedService_CancelDelayed']) {
     await plant.call('MessageService/Publish', { topic: '$delayed/3600/api/later', qos: 1 });

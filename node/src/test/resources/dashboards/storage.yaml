@@ -145,6 +145,11 @@ rows:
         queries:
           "{{queue}}": sum by (queue) (carillon_work_queue_messages{$on})
           "{{queue}} dead letters": sum by (queue) (carillon_work_queue_dead_letters{$on})
+      - timeseries: Stream reader lag
+        help: Age of the oldest unread message of each durable stream reader.
+        unit: s
+        queries:
+          "{{reader}}": max by (reader) (carillon_stream_reader_lag_seconds{$on})
       - timeseries: Work queue lag
         help: Age of each work queue's oldest unacknowledged message.
         unit: s

@@ -249,3 +249,16 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="b", cause="not-allowed", severity="warning"}', value: 1}
+
+  - name: a stream reader alerts before retention overtakes it
+    interval: 1m
+    input_series:
+      - series: carillon_stream_reader_retention_percent{job="c", node="a", reader="stopped"}
+        values: 60+5x7
+      - series: carillon_stream_reader_retention_percent{job="c", node="a", reader="steady"}
+        values: 50+0x7
+    promql_expr_test:
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonStreamReaderLagging", alertstate="firing", job="c", reader="stopped", severity="warning"}', value: 1}

@@ -52,7 +52,8 @@ public record OfflineAccess(Access access) {
                                                                 filter,
                                                                 QoS.AT_MOST_ONCE)
                                                         .allowed(),
-                                        topic -> access.mayReceive(client, topic)));
+                                        topic -> access.mayReceive(client, topic),
+                                        pattern -> access.readable(client, pattern)));
     }
 
     /** Whether a stored message may still be published in its author's name. */

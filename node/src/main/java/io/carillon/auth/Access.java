@@ -164,9 +164,15 @@ public final class Access {
                 && streamsDeclared.getAsBoolean();
     }
 
+    /** A replayed message needs the permission for its own topic, whatever its prefix. */
+    private Topic published(Topic topic) {
+        return isStreamTopic(topic) ? StreamFilter.original(topic) : topic;
+    }
+
     /** Null unless the filter reads a stream. */
     public @Nullable StreamFilter asReplay(TopicFilter filter) {
-        StreamFilter stream = StreamFilter.of(filter);
+        StreamFilter stream = StreamFilter.ofPattern(filter);
+
         return stream != null && streamsDeclared.getAsBoolean() ? stream : null;
     }
 
@@ -203,7 +209,7 @@ public final class Access {
 
     /** Whether the client may get a message of that topic, however it subscribed. */
     public boolean mayReceive(Identity identity, Topic topic) {
-        return authorizer.mayReceive(identity, topic);
+        return authorizer.mayReceive(identity, published(topic));
     }
 
     /** See {@link Authorizer#readable}. */
@@ -239,7 +245,7 @@ public final class Access {
     }
 
     public AccessDecision whyReceive(Identity identity, Topic topic) {
-        return authorizer.decide(identity, new Operation.Receive(topic));
+        return authorizer.decide(identity, new Operation.Receive(published(topic)));
     }
 
     public AccessDecision whyConnect(Identity identity) {

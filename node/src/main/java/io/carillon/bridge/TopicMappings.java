@@ -3,14 +3,17 @@ package io.carillon.bridge;
 import io.carillon.config.bridge.BridgeTopic;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The topics of one direction of a bridge, as subscriptions and as names. */
 record TopicMappings(List<Passage> all) {
@@ -50,7 +53,24 @@ record TopicMappings(List<Passage> all) {
     }
 
     List<TopicMap.Rule> rules() {
-        return all.stream().map(Passage::rule).toList();
+        return Stream.concat(
+                        all.stream().map(Passage::rule),
+                        all.stream().flatMap(each -> replayed(each.rule())))
+                .toList();
+    }
+
+    /**
+     * A stream delivers messages under their own topics, which lack the first two levels of the
+     * filter.
+     */
+    private static Stream<TopicMap.Rule> replayed(TopicMap.Rule rule) {
+        StreamFilter stream = StreamFilter.of(TopicFilter.of(rule.filter()));
+        if (stream == null || !StreamFilter.deliveryPrefix(rule.filter()).isEmpty()) {
+            return Stream.empty();
+        }
+        String[] cut = rule.cut().split("/", 3);
+        return Stream.of(
+                new TopicMap.Rule(stream.pattern(), cut.length < 3 ? "" : cut[2], rule.put()));
     }
 
     /** The filters to subscribe to. */

@@ -53,6 +53,12 @@ public enum Capability {
     SPARKPLUG_AUTHORS(FeatureLevel.V4),
     /** Streams that reject when full, and the stored gap of those that the disk budget cut back. */
     STREAM_RESERVATIONS(FeatureLevel.V4),
+
+    /**
+     * Streams as sources of sinks and work queues, their partition keys, and readers' positions,
+     * prefixes, exact gaps and lag.
+     */
+    STREAM_CONSUMERS(FeatureLevel.V4),
     /** A leader asks a connection's node whether the client still waits for its CONNACK. */
     CONNECT_PROBES(FeatureLevel.V4),
     /** Older releases would accept a revoked certificate. */

@@ -280,6 +280,7 @@ record AdminApi(
         services.add(
                 new ConnectorService(
                         core.connectors(),
+                        core.shards().features().streams(),
                         bridges,
                         nodes,
                         core.time(),

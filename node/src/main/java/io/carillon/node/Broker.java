@@ -217,6 +217,8 @@ public final class Broker implements AutoCloseable {
                                             core.shards().diskSpace().budget()::borrowers),
                                     StreamMetrics.table(
                                             core.shards().features().streams(), core.time()),
+                                    StreamMetrics.readers(
+                                            () -> StreamMetrics.worstReaders(core.shardMetrics())),
                                     WorkQueueMetrics.table(core.shardMetrics()::workQueues)))
                     .show(deployment.tables());
         }

@@ -53,7 +53,6 @@ final class Counters {
                             Metric.SUBSCRIPTIONS_NOT_AUTHORIZED,
                             NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED),
                     Map.entry(Metric.DROPPED_POISON_TOPIC, NetCount.DROPPED_POISON_TOPIC),
-                    Map.entry(Metric.DROPPED_TOO_LARGE, NetCount.DROPPED_TOO_LARGE),
                     Map.entry(Metric.IN_FLIGHT_TRANSIENT, NetCount.IN_FLIGHT));
 
     private Counters() {}
@@ -87,6 +86,11 @@ final class Counters {
                         () ->
                                 deliveryLoops.count(NetCount.READERS_OVERTAKEN)
                                         + shards.readersOvertaken.sum())
+                .read(
+                        Metric.DROPPED_TOO_LARGE,
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_TOO_LARGE)
+                                        + shards.replayTooLarge.sum())
                 .read(Metric.CLIENTS_CONNECTED, clients)
                 .read(
                         Metric.DROPPED_SLOW_READER,

@@ -31,7 +31,11 @@ final class DeclaredStreams {
     private DeclaredStreams(Connectors connectors) {
         this.definitions = connectors.streams();
         this.store = connectors.store();
-        this.catalog = new StreamCatalog(store::isCurrent);
+        this.catalog =
+                new StreamCatalog(
+                        store::isCurrent,
+                        () -> store.features().allows(Capability.STREAM_CONSUMERS),
+                        name -> StreamDeletions.lastEnd(store, name));
     }
 
     static StreamCatalog of(Connectors connectors) {
@@ -40,6 +44,11 @@ final class DeclaredStreams {
         declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
         declared.store.watch(SpreadStreams.TABLE, _ -> declared.update());
         var _ = declared.store.features().reached(Capability.STREAMS).thenRun(declared::update);
+        var _ =
+                declared.store
+                        .features()
+                        .reached(Capability.STREAM_CONSUMERS)
+                        .thenRun(declared::update);
         var _ = declared.store.caughtUp().thenRun(declared::warnIfInactive);
         return declared.catalog;
     }
@@ -59,6 +68,12 @@ final class DeclaredStreams {
         Map<String, Long> generations = StreamDeletions.generations(store);
         List<StreamSpec> specs = new ArrayList<>();
         for (Definition<StreamConfig> each : definitions.all().values()) {
+            if (each.config().keyLevels() != 0 && !catalog.allowsConsumers()) {
+                LOG.warn(
+                        "stream {} has a partitionKey, and stores nothing below feature level 4; upgrade all nodes, then run: carillonctl cluster finalize",
+                        each.name());
+                continue;
+            }
             long generation = generations.getOrDefault(each.name(), 0L);
             // A deleted definition is still listed if the other table's watcher runs first.
             if (each.isReadOnly()
@@ -70,7 +85,8 @@ final class DeclaredStreams {
                                         each.name(),
                                         generation,
                                         config.partitions(),
-                                        SpreadStreams.contains(store, each.name())),
+                                        SpreadStreams.contains(store, each.name()),
+                                        config.keyLevels()),
                                 config.filter(),
                                 config.filters(),
                                 config.ageMillisMax(),

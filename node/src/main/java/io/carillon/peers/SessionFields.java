@@ -5,6 +5,7 @@ import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.StreamOffset;
+import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -73,6 +74,7 @@ final class SessionFields {
     private static final int TO_SESSION_IN_ATTEMPT = 95;
     private static final int PROBE = 110;
     private static final int PROBED = 111;
+    private static final int PACKET_LIMIT = 115;
 
     // The states in PROBED.
     private static final int WAITING = 0;
@@ -86,6 +88,9 @@ final class SessionFields {
 
     /** Beside the QoS of a subscription: an offset follows. From feature level 3 on. */
     private static final int STREAM = 4;
+
+    /** In place of a start time; a position follows. From feature level 4. */
+    private static final long POSITION = -1;
 
     private SessionFields() {}
 
@@ -119,6 +124,7 @@ final class SessionFields {
                             .putFlag(state.publishes())
                             .putFlag(state.qos2());
             case SessionMessage.Probed(_, Liveness.Gone _) -> out.putNumber(GONE);
+            case SessionMessage.PacketLimit(_, int bytesMax) -> out.putNumber(bytesMax);
             case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
             case AuditRequest(_, int shard) -> out.putNumber(shard);
@@ -150,6 +156,7 @@ final class SessionFields {
             case SessionMessage.Paused _ -> PAUSED;
             case SessionMessage.Probe _ -> PROBE;
             case SessionMessage.Probed _ -> PROBED;
+            case SessionMessage.PacketLimit _ -> PACKET_LIMIT;
             case Command(_, Flow _) -> FLOW;
             case Attached attached ->
                     attached.subscriptions().isEmpty() ? ATTACHED : ATTACHED_WITH_FILTERS;
@@ -199,6 +206,8 @@ final class SessionFields {
                             connection, new SessionCommand.Renew(Principal.from(in), in.getFlag()));
             case PAUSED -> new SessionMessage.Paused(connection);
             case PROBE -> new SessionMessage.Probe(connection);
+            case PACKET_LIMIT ->
+                    new SessionMessage.PacketLimit(connection, in.getInt(1, Integer.MAX_VALUE));
             case PROBED ->
                     new SessionMessage.Probed(
                             connection,
@@ -333,7 +342,9 @@ final class SessionFields {
                             .putFlag(options.retainAsPublished())
                             .putByte(options.retainHandling().level())
                             .putNumber(subscription.identifier());
-                    if (start != null) {
+                    if (start != null && start.position() != null) {
+                        out.putNumber(POSITION).putText(start.position().toString());
+                    } else if (start != null) {
                         out.putNumber(start.millis());
                     }
                 }
@@ -368,7 +379,14 @@ final class SessionFields {
                         SubscriptionOptions.RetainHandling.of(in.getByte()));
         return new SubscribeCommand.Granted(
                 new Subscription(filter, options, in.getInt(0, Subscription.IDENTIFIER_MAX)),
-                (flags & STREAM) == 0 ? null : new StreamOffset(in.getNumber(0, Long.MAX_VALUE)));
+                (flags & STREAM) == 0 ? null : getStart(in));
+    }
+
+    private static StreamOffset getStart(FieldReader in) {
+        long millis = in.getNumber(POSITION, Long.MAX_VALUE);
+        return millis == POSITION
+                ? new StreamOffset(0, StreamPosition.parse(in.getText()))
+                : new StreamOffset(millis);
     }
 
     private static Map<String, QoS> getFilters(FieldReader in) {

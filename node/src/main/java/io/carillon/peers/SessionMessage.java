@@ -75,6 +75,9 @@ public sealed interface SessionMessage extends PeerMessage {
     /** The response to a {@link Probe}. */
     record Probed(long connection, Liveness liveness) implements ToLeader {}
 
+    /** The client's Maximum Packet Size; follows an attach or reattach. From feature level 4. */
+    record PacketLimit(long connection, int bytesMax) implements ToLeader {}
+
     /** The client is in. */
     record Attached(
             long connection,

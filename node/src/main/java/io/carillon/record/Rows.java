@@ -24,6 +24,7 @@ public final class Rows {
     private static final int REPLAY = 1;
     private static final int STREAM = 2;
     private static final int ACCESS = 4;
+    private static final int STREAM_HISTORY = 8;
 
     /** What an author usually takes beside its client id. */
     private static final int AUTHOR_BYTES = 24;
@@ -75,6 +76,7 @@ public final class Rows {
             row.putByte(
                     (replay == null ? 0 : REPLAY)
                             | (reads ? STREAM : 0)
+                            | (stored.stream().hasHistory() ? STREAM_HISTORY : 0)
                             | (access == null ? 0 : ACCESS));
         }
         if (replay != null) {
@@ -82,6 +84,9 @@ public final class Rows {
         }
         if (reads) {
             stored.stream().putTo(row);
+        }
+        if (stored.stream().hasHistory()) {
+            row.putNumber(stored.stream().startedMillis()).putOptionalText(stored.stream().scope());
         }
         if (access != null) {
             AccessPeriod.putAll(row, access);
@@ -102,9 +107,18 @@ public final class Rows {
                     return new SubscriptionRow(
                             subscription,
                             (cursors & REPLAY) == 0 ? null : ReplayCursor.from(row),
-                            (cursors & STREAM) == 0 ? StreamCursor.INITIAL : StreamCursor.from(row),
+                            (cursors & STREAM) == 0
+                                    ? StreamCursor.INITIAL
+                                    : getCursor(cursors, row),
                             (cursors & ACCESS) == 0 ? null : AccessPeriod.getAll(row));
                 });
+    }
+
+    private static StreamCursor getCursor(int flags, FieldReader row) {
+        StreamCursor cursor = StreamCursor.from(row);
+        return (flags & STREAM_HISTORY) == 0
+                ? cursor
+                : cursor.withHistory(row.getNumber(), row.getOptionalText());
     }
 
     private static Subscription getSubscription(String filter, FieldReader row) {

@@ -3,8 +3,10 @@ package io.carillon.record;
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.mqtt.packet.StreamOffset;
+import io.carillon.mqtt.packet.StreamPosition;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The position of a stream reader. Stored in its subscription's row from feature level 3 on.
@@ -12,15 +14,30 @@ import java.util.Objects;
  * @param stream the key of the stream that the offsets belong to
  * @param sinceMillis older messages are skipped
  * @param offsets the next one of each partition, or -1 if unknown; empty before the reader starts
- * @param gap how many offsets retention has skipped since the last delivered message
+ * @param gap how many offsets were skipped since the last delivered message
+ * @param startedMillis what was displaced until then was never the reader's; from feature level 4
+ * @param scope the encoded topics that the reader could ever read, or null; from feature level 4
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record StreamCursor(long stream, long sinceMillis, long[] offsets, long gap) {
+public record StreamCursor(
+        long stream,
+        long sinceMillis,
+        long[] offsets,
+        long gap,
+        long startedMillis,
+        @Nullable String scope) {
     /** A subscription that is older than its stream reads all of it. Needs no storage. */
     public static final StreamCursor INITIAL = startingAt(StreamOffset.EARLIEST);
 
+    public StreamCursor(long stream, long sinceMillis, long[] offsets, long gap) {
+        this(stream, sinceMillis, offsets, gap, 0, null);
+    }
+
     public static StreamCursor startingAt(StreamOffset start) {
-        return new StreamCursor(0, start.millis(), new long[0], 0);
+        StreamPosition position = start.position();
+        return position == null
+                ? new StreamCursor(0, start.millis(), new long[0], 0)
+                : new StreamCursor(position.stream(), 0, position.offsets(), 0);
     }
 
     public boolean isResolved() {
@@ -28,7 +45,7 @@ public record StreamCursor(long stream, long sinceMillis, long[] offsets, long g
     }
 
     public StreamCursor at(long[] next) {
-        return new StreamCursor(stream, sinceMillis, next, gap);
+        return new StreamCursor(stream, sinceMillis, next, gap, startedMillis, scope);
     }
 
     public StreamCursor past(int partition, long offset) {
@@ -38,7 +55,20 @@ public record StreamCursor(long stream, long sinceMillis, long[] offsets, long g
     }
 
     public StreamCursor withGap(long skipped) {
-        return new StreamCursor(stream, sinceMillis, offsets, skipped);
+        return new StreamCursor(stream, sinceMillis, offsets, skipped, startedMillis, scope);
+    }
+
+    /** The offsets alone decide from now on, so a clock that steps back hides no message. */
+    public StreamCursor withoutTime() {
+        return new StreamCursor(stream, 0, offsets, gap, startedMillis, scope);
+    }
+
+    public StreamCursor withHistory(long started, @Nullable String readable) {
+        return new StreamCursor(stream, sinceMillis, offsets, gap, started, readable);
+    }
+
+    boolean hasHistory() {
+        return startedMillis != 0 || scope != null;
     }
 
     void putTo(FieldWriter row) {
@@ -63,6 +93,8 @@ public record StreamCursor(long stream, long sinceMillis, long[] offsets, long g
                 && stream == that.stream
                 && sinceMillis == that.sinceMillis
                 && gap == that.gap
+                && startedMillis == that.startedMillis
+                && Objects.equals(scope, that.scope)
                 && Arrays.equals(offsets, that.offsets);
     }
 

@@ -161,8 +161,9 @@ final class ClientCommands {
 
         /** A stream reader's start position must be durable too. */
         void addReader(Subscription subscription) {
-            StreamCursor cursor = session.streams().get(subscription.filter().text());
+
             StreamReaders all = StreamFeed.readers(shard, client, scheduler);
+            StreamCursor cursor = session.streams().get(subscription.filter().text());
             if (cursor == null || all == null) {
                 return;
             }

@@ -65,6 +65,7 @@ public final class LeaderAdmin {
     private final DelayedMessages delayed;
     private final WorkQueues workQueues;
     private final RetainedStore retained;
+    private final ReaderPositions readers;
 
     LeaderAdmin(
             ShardContext shard,
@@ -75,7 +76,9 @@ public final class LeaderAdmin {
             ClientCommands commands,
             DelayedMessages delayed,
             WorkQueues workQueues,
-            RetainedStore retained) {
+            RetainedStore retained,
+            ReaderPositions readers) {
+        this.readers = readers;
         this.retained = retained;
         this.workQueues = workQueues;
         this.delayed = delayed;
@@ -89,6 +92,10 @@ public final class LeaderAdmin {
 
     public DelayedMessages delayed() {
         return delayed;
+    }
+
+    public ReaderPositions readers() {
+        return readers;
     }
 
     public WorkQueues workQueues() {

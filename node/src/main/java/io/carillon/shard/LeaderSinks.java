@@ -52,6 +52,9 @@ final class LeaderSinks {
     void tick() {
         for (Client client : sessions.sinks()) {
             DurableSubscriber queue = client.requireSubscriber();
+            if (!queue.session().streams().isEmpty()) {
+                commands.resumeReplay(client);
+            }
             if (!Objects.requireNonNull(client.sink()).session.paused()
                     && queue.session().replays().isEmpty()) {
                 queue.partition().advanceGrowth(true);
@@ -236,6 +239,9 @@ final class LeaderSinks {
         }
         if (client.feed != null) {
             client.feed.resume();
+        }
+        if (client.readers != null) {
+            client.readers.resume();
         }
     }
 

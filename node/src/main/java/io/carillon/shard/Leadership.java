@@ -85,6 +85,7 @@ final class Leadership {
     private final WorkQueues workQueues;
     private final DelayedMessages delayed;
     private final ShardStreams streams;
+    private final ReaderPositions readers;
 
     /** The nodes that have announced their connections. The barrier skips those without a lease. */
     private final Set<NodeId> audited = new HashSet<>();
@@ -112,6 +113,7 @@ final class Leadership {
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.streams = new ShardStreams(context, streamClient, deduplication, queueing);
         this.budget = new BudgetMonitor(context, sessions.evicted(), scheduler, streams.budget());
+        this.readers = new ReaderPositions(context, sessions, scheduler);
         this.retaining = new RetainedStore(context, deduplication);
 
         this.delayed = new DelayedMessages(context, outbox, deduplication);
@@ -124,7 +126,9 @@ final class Leadership {
                         delayed,
                         sessions.holding(),
                         streams);
-        this.workQueues = new WorkQueues(context, sessions, attachments::nextAttachment);
+        this.workQueues =
+                new WorkQueues(
+                        context, sessions, attachments::nextAttachment, scheduler::resumeReplay);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, loader, presence);
         this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
@@ -220,6 +224,7 @@ final class Leadership {
         retaining.forget();
         queueRounds.forget();
         budget.forget();
+        readers.forget();
         outbox.forget();
         delayed.forget();
         sessions.holding().forget();
@@ -237,7 +242,8 @@ final class Leadership {
                 commands,
                 delayed,
                 workQueues,
-                retaining);
+                retaining,
+                readers);
     }
 
     /** The side of state that comes from other brokers. */
@@ -287,6 +293,7 @@ final class Leadership {
             fillOutbox();
             messageExpiry.tick();
             accessReview.tick();
+            readers.tick();
         }
         streams.tick();
     }

@@ -65,6 +65,11 @@ final class UnsentMessages {
             if (seq < 0) {
                 continue;
             }
+            if (client.readers != null
+                    && item.cause() != NotSent.Cause.NOT_AUTHORIZED
+                    && read(seq, lastSeq).message() instanceof Message message) {
+                effects.addToGap(message, 1);
+            }
             switch (item.cause()) {
                 case NOT_AUTHORIZED -> denied(item, read(seq, lastSeq));
                 case TOO_LARGE -> remove(item, QueueExit.TOO_LARGE); // [MQTT-3.1.2-25]

@@ -1,12 +1,15 @@
 package io.carillon.stream;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The streams that one node knows of, and its access to their data. */
@@ -14,12 +17,33 @@ import org.jspecify.annotations.Nullable;
 public final class StreamCatalog {
 
     private final BooleanSupplier complete;
+    private final BooleanSupplier consumers;
+    private final Function<String, Optional<StreamPosition>> deletedEnds;
     private volatile List<StreamSpec> specs = List.of();
     private volatile Map<String, Long> generations = Map.of();
     private volatile @Nullable StreamStore store;
 
     public StreamCatalog(BooleanSupplier complete) {
+        this(complete, () -> true, _ -> Optional.empty());
+    }
+
+    public StreamCatalog(
+            BooleanSupplier complete,
+            BooleanSupplier consumers,
+            Function<String, Optional<StreamPosition>> deletedEnds) {
         this.complete = complete;
+        this.consumers = consumers;
+        this.deletedEnds = deletedEnds;
+    }
+
+    /** Whether the feature level allows {@code STREAM_CONSUMERS}. */
+    public boolean allowsConsumers() {
+        return consumers.getAsBoolean();
+    }
+
+    /** Where the last deleted stream of that name ended, if that is known. */
+    public Optional<StreamPosition> deletedEnd(String name) {
+        return deletedEnds.apply(name);
     }
 
     /** Declarations that are never outdated. */

@@ -11,12 +11,21 @@ import java.util.stream.IntStream;
  *
  * @param generation 0, or the metadata revision of the last deletion of a stream with this name
  * @param spread whether its first partition is placed by hash, rather than in shard 0
+ * @param keyLevels a bit for each topic level of the partition key; 0 for the whole topic
  */
-public record StreamId(String name, long generation, int partitions, boolean spread) {
+public record StreamId(
+        String name, long generation, int partitions, boolean spread, int keyLevels) {
     public static final int PARTITIONS_MAX = 1_024;
 
     /** Added to the stored number of partitions. From feature level 4 on. */
     private static final int SPREAD = PARTITIONS_MAX;
+
+    /** Added too if the key levels follow. From feature level 4 on. */
+    private static final int KEYED = 2 * PARTITIONS_MAX;
+
+    public StreamId(String name, long generation, int partitions, boolean spread) {
+        this(name, generation, partitions, spread, 0);
+    }
 
     public StreamId(String name, long generation, int partitions) {
         this(name, generation, partitions, false);
@@ -25,7 +34,13 @@ public record StreamId(String name, long generation, int partitions, boolean spr
     /** A hash of all fields. Stored data depends on it, so it must never change. */
     public long key() {
         long hash = 0xCBF29CE484222325L;
-        String text = name + "/" + generation + "/" + partitions;
+        String text =
+                name
+                        + "/"
+                        + generation
+                        + "/"
+                        + partitions
+                        + (keyLevels == 0 ? "" : "/" + keyLevels);
         for (int i = 0; i < text.length(); i++) {
             hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
         }
@@ -39,7 +54,21 @@ public record StreamId(String name, long generation, int partitions, boolean spr
     }
 
     public int partitionOf(String topic) {
-        return ShardHash.shardOf(topic, partitions);
+        return ShardHash.shardOf(keyLevels == 0 ? topic : keyOf(topic), partitions);
+    }
+
+    private String keyOf(String topic) {
+        StringBuilder key = new StringBuilder();
+        int start = 0;
+        for (int levels = keyLevels; levels != 0 && start <= topic.length(); levels >>>= 1) {
+            int slash = topic.indexOf('/', start);
+            int end = slash < 0 ? topic.length() : slash;
+            if ((levels & 1) != 0) {
+                key.append(topic, start, end).append(' ');
+            }
+            start = end + 1;
+        }
+        return key.toString();
     }
 
     /** The partitions that can hold matches of a filter. */
@@ -59,14 +88,21 @@ public record StreamId(String name, long generation, int partitions, boolean spr
     }
 
     public void putTo(FieldWriter out) {
-        out.putText(name).putNumber(generation).putNumber(partitions + (spread ? SPREAD : 0));
+        out.putText(name)
+                .putNumber(generation)
+                .putNumber(partitions + (spread ? SPREAD : 0) + (keyLevels == 0 ? 0 : KEYED));
+        if (keyLevels != 0) {
+            out.putNumber(keyLevels);
+        }
     }
 
     public static StreamId from(FieldReader in) {
         String name = in.getText();
         long generation = in.getNumber();
-        int stored = in.getInt(1, SPREAD + PARTITIONS_MAX);
+        int stored = in.getInt(1, KEYED + SPREAD + PARTITIONS_MAX);
+        int keyLevels = stored > KEYED ? in.getInt(1, Integer.MAX_VALUE) : 0;
+        stored -= keyLevels == 0 ? 0 : KEYED;
         boolean spread = stored > SPREAD;
-        return new StreamId(name, generation, spread ? stored - SPREAD : stored, spread);
+        return new StreamId(name, generation, spread ? stored - SPREAD : stored, spread, keyLevels);
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
  * end.
  *
  * @param next the position after this page; it also advances over messages that do not match
- * @param overtaken how many offsets retention by age or size removed ahead of the position,
- *     matching or not
+ * @param overtaken at most so many matches ahead of the position were removed by age or size
  * @param atEnd whether all available partitions were read to their end
  * @param unavailable whether a partition could not be read; its position is unchanged
+ * @param displaced the tombstones before {@code next}
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record StreamPage(
@@ -18,4 +18,14 @@ public record StreamPage(
         long[] next,
         long overtaken,
         boolean atEnd,
-        boolean unavailable) {}
+        boolean unavailable,
+        List<Displaced> displaced) {
+    public StreamPage(
+            List<StreamEntry> entries,
+            long[] next,
+            long overtaken,
+            boolean atEnd,
+            boolean unavailable) {
+        this(entries, next, overtaken, atEnd, unavailable, List.of());
+    }
+}

@@ -29,6 +29,9 @@ public record StreamRead(
     /** Wherever the time range begins in the direction of the read. */
     public static final long START = -1;
 
+    /** Beyond the end of any partition, so that nothing is read from it. */
+    public static final long SKIP = 1L << 60;
+
     public StreamRead {
         if (position.length != stream.partitions()
                 || Arrays.stream(position).anyMatch(offset -> offset < START)) {

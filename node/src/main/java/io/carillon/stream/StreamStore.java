@@ -18,6 +18,12 @@ public interface StreamStore {
     /** Cancelling the future ends a wait. An unavailable partition is reported in the page. */
     CompletableFuture<StreamPage> read(StreamRead read);
 
+    /**
+     * Measures what a read has ahead of it. From feature level 4; fails with {@link
+     * StreamUnavailable}.
+     */
+    CompletableFuture<StreamLag> lag(StreamRead read);
+
     /** Where readers account for their pages. */
     PageMemory pageMemory();
 

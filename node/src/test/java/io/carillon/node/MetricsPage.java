@@ -98,6 +98,7 @@ final class MetricsPage {
         tables.add(
                 StreamMetrics.table(
                         () -> Collections.singletonMap(ANY, null), InstantSource.system()));
+        tables.add(StreamMetrics.readers(() -> Collections.singletonMap(ANY, null)));
         tables.add(WorkQueueMetrics.table(() -> Collections.singletonMap(ANY, null)));
         return tables;
     }

@@ -166,6 +166,7 @@ final class PeerCodecTest {
                         3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
                 new SessionMessage.Paused(1),
                 new SessionMessage.Probe(1),
+                new SessionMessage.PacketLimit(1, 500),
                 new SessionMessage.Probed(1, new Liveness.Gone()),
                 new SessionMessage.Probed(1, new Liveness.Waiting()),
                 new SessionMessage.Probed(1, new Liveness.Finished(300, true, false)),

@@ -176,7 +176,7 @@ final class SinkFaultsIT {
         }
     }
 
-    private static ClusterNode leaderOf(Cluster cluster, String name) {
+    static ClusterNode leaderOf(Cluster cluster, String name) {
         String node =
                 await().atMost(Server.PATIENCE)
                         .until(

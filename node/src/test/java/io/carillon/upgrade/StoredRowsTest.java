@@ -35,7 +35,11 @@ final class StoredRowsTest {
 
     /** No release writes these yet. The archives of the next release must have them. */
     private static final Set<String> UNRELEASED =
-            Set.of("Ban.exemptsAdmins", "SubscriptionRow.access");
+            Set.of(
+                    "Ban.exemptsAdmins",
+                    "StreamCursor.scope",
+                    "StreamCursor.startedMillis",
+                    "SubscriptionRow.access");
 
     private static final int SHARDS = 16;
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.JsonParser;
+import io.carillon.mqtt.packet.DeliveryProperties;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.testing.Release;
 import java.io.IOException;
@@ -82,9 +84,24 @@ final class StreamHistory implements Part {
                         nodes,
                         Login.ofOneConnection("historian"),
                         "all@earliest/" + SAMPLES + "/#");
-        List<Seen> found = Seen.of(reader.receive(published.size()), nodes.storedAt());
+        List<Seen> found =
+                Seen.of(
+                        reader.receive(published.size()).stream()
+                                .map(StreamHistory::asPublished)
+                                .toList(),
+                        nodes.storedAt());
         assertEquals(Queues.inOrder(published), Queues.inOrder(found));
         reader.disconnect();
+    }
+
+    private static Publish asPublished(Publish replayed) {
+        Message message = replayed.message();
+        return new Publish(
+                message.with(message.properties().without(DeliveryProperties::isReserved)),
+                replayed.qos(),
+                replayed.retain(),
+                replayed.dup(),
+                replayed.packetId());
     }
 
     private static void create(Nodes nodes, String arguments) {

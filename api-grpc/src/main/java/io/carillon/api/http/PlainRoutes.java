@@ -48,6 +48,7 @@ final class PlainRoutes {
                     field(PUT, "streams/{name}", "ConnectorService/PutStream", "config"),
                     field(PATCH, "streams/{name}", "ConnectorService/PatchStream", "config"),
                     query(DELETE, "streams/{name}", "ConnectorService/DeleteStream"),
+                    query(GET, "streams/{name}/readers", "StreamService/ListStreamReaders"),
                     query(GET, "streams/{name}/messages", "StreamService/ReadStream"),
                     query(GET, "streams/{name}/aggregates", "StreamService/AggregateStream"),
                     query(DELETE, "streams/{name}/messages", "StreamService/EraseStream"),

@@ -34,6 +34,7 @@ import io.carillon.connector.Connectors;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.stream.StreamCatalog;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -55,16 +56,18 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
 
     public ConnectorService(
             Connectors connectors,
+            StreamCatalog catalog,
             Bridges running,
             NodeFanOut nodes,
             InstantSource clock,
             ChangeHistory history,
             LongPredicate fitsBudget) {
         this.store = history.store();
-        this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes);
-        this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes);
-        this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes);
-        this.streams = new DefinitionEditor<>(connectors.streams(), store, nodes, fitsBudget);
+        this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes, catalog);
+        this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes, catalog);
+        this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes, catalog);
+        this.streams =
+                new DefinitionEditor<>(connectors.streams(), store, nodes, catalog, fitsBudget);
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;

@@ -30,6 +30,7 @@ import io.carillon.metadata.MetadataWrite;
 import io.carillon.metadata.SpreadStreams;
 import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.QueueKind;
+import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,16 +53,23 @@ final class DefinitionEditor<C> {
     private final MetadataStore store;
     private final NodeFanOut nodes;
     private final LongPredicate fitsBudget;
+    private final StreamCatalog streams;
 
-    DefinitionEditor(Definitions<C> definitions, MetadataStore store, NodeFanOut nodes) {
-        this(definitions, store, nodes, _ -> true);
+    DefinitionEditor(
+            Definitions<C> definitions,
+            MetadataStore store,
+            NodeFanOut nodes,
+            StreamCatalog streams) {
+        this(definitions, store, nodes, streams, _ -> true);
     }
 
     DefinitionEditor(
             Definitions<C> definitions,
             MetadataStore store,
             NodeFanOut nodes,
+            StreamCatalog streams,
             LongPredicate fitsBudget) {
+        this.streams = streams;
         this.fitsBudget = fitsBudget;
         this.definitions = definitions;
         this.kind = definitions.kind();
@@ -121,6 +129,9 @@ final class DefinitionEditor<C> {
             if (WorkQueueConfig.isPolicyKey(name, kind.prefix(name) + key)) {
                 MetadataCalls.require(
                         store.features(), Capability.WORK_QUEUE_POLICIES, "a work queue's " + key);
+            } else if (isStream() && key.startsWith("partitionKey")) {
+                MetadataCalls.require(
+                        store.features(), Capability.STREAM_CONSUMERS, "a stream's partitionKey");
             } else if (isStream() && key.equals("whenFull")) {
                 MetadataCalls.require(
                         store.features(), Capability.STREAM_RESERVATIONS, "a stream's " + key);
@@ -158,6 +169,9 @@ final class DefinitionEditor<C> {
                                     .map(each -> (StreamConfig) each.config())
                                     .toList(),
                             fitsBudget));
+        }
+        if (!changed.isEmpty()) {
+            change.addAllWarnings(StreamSources.check(next.config(), streams, store));
         }
         long revision = revision(row);
         boolean commits = !request.getDryRun() && !changed.isEmpty();
@@ -231,7 +245,7 @@ final class DefinitionEditor<C> {
         writes.add(MetadataWrite.delete(kind.table(), name).ifRevision(revision(row)));
         related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
         if (!overridden && isStream()) {
-            writes.add(StreamDeletions.of(name));
+            writes.add(StreamDeletions.of(name, streams).join());
         }
         if (!overridden
                 && hasPartitions()
@@ -338,6 +352,15 @@ final class DefinitionEditor<C> {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
                     "%s of %s %s is %d and cannot be lowered; keep that value or create a %s with another name"
+                            .formatted(key, kind.noun(), next.name(), existing, kind.noun()));
+        }
+        if (stored != null
+                && partitions(next) > existing
+                && !(StreamSources.of(stored.config()).isEmpty()
+                        && StreamSources.of(next.config()).isEmpty())) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "%s is fixed while %s %s reads a stream; keep %d or create a %s with another name"
                             .formatted(key, kind.noun(), next.name(), existing, kind.noun()));
         }
         if (next.settings().containsKey("partitions")

@@ -29,6 +29,12 @@ final class StreamGuards {
                     "partitions is fixed at %d for stream %s; keep that value or create a stream with another name"
                             .formatted(partitions, after.name()));
         }
+        if (before != null && before.keyLevels() != after.keyLevels()) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "partitionKey is fixed for stream %s; keep it or create a stream with another name"
+                            .formatted(after.name()));
+        }
         boolean unknown = before != null && isUnknown(stored);
         List<String> warnings = new ArrayList<>();
         for (Limit limit :

@@ -129,6 +129,13 @@ final class MessageWarnings {
                         "{value}% of the canary probes take more than a second.",
                         "Compare carillon_log_sync_seconds and carillon_peer_round_trip_seconds across nodes."),
                 warning(
+                        "CarillonStreamReaderLagging",
+                        metric("carillon_stream_reader_retention_percent", "reader")
+                                .above(75)
+                                .lasting(ofMinutes(1)),
+                        "The oldest unread message of stream reader {subject} has used {value}% of its retention.",
+                        "See carillonctl stream readers. Start or speed up the reader, or raise the stream's maxAge and maxBytes."),
+                warning(
                         "CarillonSharedHandoverStuck",
                         metric("carillon_shared_handover_messages").above(0).lasting(ofMinutes(10)),
                         "Messages of shared subscriptions that no member has room for: {value}.",

@@ -39,6 +39,7 @@ record StreamInventory(
                                         .setName(id.name())
                                         .setGeneration(id.generation())
                                         .setSpread(id.spread())
+                                        .setKeyLevels(id.keyLevels())
                                         .setPartitions(id.partitions())
                                         .setMessages(size.messages())
                                         .setBytes(size.bytes())
@@ -70,7 +71,8 @@ record StreamInventory(
                                 each.getName(),
                                 each.getGeneration(),
                                 each.getPartitions(),
-                                each.getSpread()),
+                                each.getSpread(),
+                                each.getKeyLevels()),
                         new StreamSize(
                                 each.getMessages(),
                                 each.getBytes(),

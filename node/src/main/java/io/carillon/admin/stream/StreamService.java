@@ -12,10 +12,14 @@ import io.carillon.api.v1.AggregateStreamRequest;
 import io.carillon.api.v1.AggregateStreamResponse;
 import io.carillon.api.v1.EraseStreamRequest;
 import io.carillon.api.v1.EraseStreamResponse;
+import io.carillon.api.v1.ListStreamReadersRequest;
+import io.carillon.api.v1.ListStreamReadersResponse;
 import io.carillon.api.v1.ListStreamsRequest;
 import io.carillon.api.v1.ListStreamsResponse;
 import io.carillon.api.v1.ReadStreamRequest;
 import io.carillon.api.v1.ReadStreamResponse;
+import io.carillon.api.v1.SeekStreamReaderRequest;
+import io.carillon.api.v1.SeekStreamReaderResponse;
 import io.carillon.api.v1.StreamInfo;
 import io.carillon.api.v1.StreamServiceGrpc;
 import io.carillon.config.schema.Types;
@@ -58,12 +62,36 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     /** Serves this node's share. */
     public static void register(Handlers handlers, Shards shards) {
         handlers.on(ListStreamsRequest.class, _ -> StreamInventory.local(shards));
+        StreamReaderCalls.register(handlers, shards);
     }
 
     @Override
     public void listStreams(
             ListStreamsRequest request, StreamObserver<ListStreamsResponse> caller) {
         Reply.one(caller, () -> list(request.getTopic()));
+    }
+
+    @Override
+    public void listStreamReaders(
+            ListStreamReadersRequest request, StreamObserver<ListStreamReadersResponse> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    if (!request.getName().isEmpty()) {
+                        var _ = find(request.getName());
+                    }
+                    return new StreamReaderCalls(catalog, connectors, nodes).list(request);
+                });
+    }
+
+    @Override
+    public void seekStreamReader(
+            SeekStreamReaderRequest request, StreamObserver<SeekStreamReaderResponse> caller) {
+        Reply.one(
+                caller,
+                () ->
+                        new StreamReaderCalls(catalog, connectors, nodes)
+                                .seek(find(request.getName()), request, clock.millis()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 import io.carillon.config.schema.Values;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param bytesMax of all partitions together
  * @param perTopicMax 0 for no limit
  * @param reserved whether {@code whenFull} is {@code reject}
+ * @param keyLevels a bit for each level of the partition key
  */
 public record StreamConfig(
         String name,
@@ -27,7 +29,8 @@ public record StreamConfig(
         long ageMillisMax,
         long bytesMax,
         int perTopicMax,
-        boolean reserved) {
+        boolean reserved,
+        int keyLevels) {
     public static final int PARTITIONS_MAX = 256;
 
     /** What a stream does when it has no space for a message. */
@@ -73,6 +76,12 @@ public record StreamConfig(
                     Types.integer(1, PARTITIONS_MAX),
                     "16",
                     "Logs over which the topics are spread; cannot be changed later");
+    private static final Key<List<Integer>> PARTITION_KEY =
+            KEYS.optional(
+                    "streams.*.partitionKey",
+                    Types.list(Types.integer(1, 31)),
+                    "2",
+                    "Topic levels, from 1, whose messages stay in order; by default the whole topic; cannot be changed later");
 
     public static final Section SECTION =
             Section.of(
@@ -93,6 +102,9 @@ public record StreamConfig(
                 + BYTES.type().format(bytesMax)
                 + " maxMessagesPerTopic="
                 + perTopicMax
+                + (keyLevels == 0
+                        ? ""
+                        : " partitionKey=" + BitSet.valueOf(new long[] {2L * keyLevels}))
                 + (reserved ? " whenFull=reject" : "");
     }
 
@@ -126,6 +138,10 @@ public record StreamConfig(
                 values.find(AGE, AGE.path(name)).orElseThrow(),
                 values.find(BYTES, BYTES.path(name)).orElseThrow(),
                 values.find(PER_TOPIC, PER_TOPIC.path(name)).orElseThrow(),
-                values.find(WHEN_FULL, WHEN_FULL.path(name)).orElseThrow() == WhenFull.REJECT);
+                values.find(WHEN_FULL, WHEN_FULL.path(name)).orElseThrow() == WhenFull.REJECT,
+                values.find(PARTITION_KEY, PARTITION_KEY.path(name)).orElse(List.of()).stream()
+                        .mapToInt(level -> 1 << (level - 1))
+                        .distinct()
+                        .sum());
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The properties of a message that travel unaltered from publisher to subscriber: payload format
@@ -95,6 +96,16 @@ public final class MessageProperties {
             at = next;
         }
         return kept.hasRemaining() ? ofChecked(Arrays.copyOf(kept.array(), kept.position())) : this;
+    }
+
+    /** The value of the first user property with that name. */
+    public @Nullable String find(String name) {
+        for (int at = 0; at < encoded.length; at = behindProperty(encoded, at)) {
+            if (encoded[at] == 0x26 && nameAt(at + 1).equals(name)) {
+                return nameAt(behindField(encoded, at + 1));
+            }
+        }
+        return null;
     }
 
     private String nameAt(int field) {

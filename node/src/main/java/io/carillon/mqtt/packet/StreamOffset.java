@@ -1,14 +1,18 @@
 package io.carillon.mqtt.packet;
 
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a new reader of a stream starts.
  *
  * @param millis the earliest arrival time that it reads, since the epoch
+ * @param position null if it starts at a time
  */
-public record StreamOffset(long millis) {
+public record StreamOffset(long millis, @Nullable StreamPosition position) {
     /** The user property of SUBSCRIBE. */
     public static final String PROPERTY = "stream-offset";
 
@@ -21,6 +25,26 @@ public record StreamOffset(long millis) {
     private static final Pattern MICROSECONDS = Pattern.compile("[0-9]{1,17}");
     private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
     private static final Pattern AGO = Pattern.compile("-(" + AMOUNT.pattern() + "){1,5}");
+
+    public StreamOffset(long millis) {
+        this(millis, null);
+    }
+
+    /** Like {@link #parse}, but also accepts the time and the position of a replayed message. */
+    public static StreamOffset parseStart(String text, long nowMillis) {
+        if (text.startsWith(StreamPosition.PREFIX)) {
+            return new StreamOffset(0, StreamPosition.parse(text));
+        }
+        if (text.indexOf('-') != "YYYY".length()) {
+            return parse(text, nowMillis);
+        }
+        try {
+            return new StreamOffset(
+                    Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli()));
+        } catch (DateTimeParseException _) {
+            throw new InvalidTopic("a stream offset's time has the form 2027-01-31T12:00:00Z");
+        }
+    }
 
     /** Throws {@link InvalidTopic} unless the text is a valid offset. */
     public static StreamOffset parse(String text, long nowMillis) {
@@ -39,7 +63,7 @@ public record StreamOffset(long millis) {
         }
         if (!AGO.matcher(text).matches()) {
             throw new InvalidTopic(
-                    "a stream offset is earliest, latest, Unix microseconds or a duration such as -1h");
+                    "a stream offset is earliest, latest, a position, an RFC 3339 time, Unix microseconds or a duration such as -1h");
         }
         long millis = nowMillis;
         for (Matcher part = AMOUNT.matcher(text); part.find(); ) {

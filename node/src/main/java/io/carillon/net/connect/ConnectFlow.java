@@ -14,6 +14,7 @@ import io.carillon.auth.Login;
 import io.carillon.auth.source.ClientDecisions;
 import io.carillon.auth.source.Inquiry;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
@@ -44,6 +45,7 @@ import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import io.carillon.stream.StreamCatalog;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -319,7 +321,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 asked.properties().receiveMaximum(),
                                 will,
                                 new LocalClientChannel(
-                                        connection, this, broker.limits().outboundBytesMax()),
+                                        connection,
+                                        this,
+                                        broker.limits().outboundBytesMax(),
+                                        packetBytesMaxForStreams()),
                                 0,
                                 broker.features().shards().presence().getAsBoolean()
                                         ? connection.address()
@@ -572,5 +577,16 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     @Override
     public String clientName() {
         return negotiated == null ? "(unknown)" : negotiated.clientId();
+    }
+
+    /** Only stream readers need it at the shard, and older leaders cannot be sent it. */
+    private int packetBytesMaxForStreams() {
+        StreamCatalog streams = broker.features().shards().streams();
+        int limit = connection.out().packetBytesMax();
+        return limit < DecoderLimits.STANDARD_BYTES_MAX
+                        && !streams.isEmpty()
+                        && streams.allowsConsumers()
+                ? limit
+                : Integer.MAX_VALUE;
     }
 }

@@ -24,6 +24,7 @@ final class LocalClientChannel implements ClientChannel {
 
     private final ClientConnection connection;
     private final int bytesMax;
+    private final int packetBytesMax;
 
     /** What was sent and is not encoded yet. */
     private volatile long underWay;
@@ -34,7 +35,10 @@ final class LocalClientChannel implements ClientChannel {
     /** The events that wait until resumed subscriptions are authorized. On the event loop. */
     private @Nullable List<Runnable> deferred;
 
-    LocalClientChannel(ClientConnection connection, ConnectFlow connecting, int bytesMax) {
+    LocalClientChannel(
+            ClientConnection connection, ConnectFlow connecting, int bytesMax, int packetBytesMax) {
+        this.packetBytesMax = packetBytesMax;
+
         this.connecting = connecting;
         this.connection = connection;
         this.bytesMax = bytesMax;
@@ -126,6 +130,11 @@ final class LocalClientChannel implements ClientChannel {
     @Override
     public boolean congested() {
         return connection.out().congested() || underWay > bytesMax;
+    }
+
+    @Override
+    public int packetBytesMax() {
+        return packetBytesMax;
     }
 
     @Override

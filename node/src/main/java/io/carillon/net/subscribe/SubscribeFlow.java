@@ -213,11 +213,13 @@ public final class SubscribeFlow {
         try {
             return new SubscribeCommand.Granted(
                     new Subscription(filter, granted, identifier),
-                    StreamStart.of(
-                            broker.features().shards().streams(),
-                            filter,
-                            properties,
-                            broker.clock().millis()));
+                    queue != null
+                            ? null
+                            : StreamStart.of(
+                                    broker.features().shards().streams(),
+                                    filter,
+                                    properties,
+                                    broker.clock().millis()));
         } catch (InvalidTopic e) {
             return unsupported(
                     filter.isShared()

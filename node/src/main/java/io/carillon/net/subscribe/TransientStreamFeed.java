@@ -11,8 +11,11 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.record.StreamCursor;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ReplayRights;
+import io.carillon.shard.replay.Assignment;
 import io.carillon.shard.replay.ReaderSession;
+import io.carillon.stream.StreamEntry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -62,7 +65,8 @@ record TransientStreamFeed(
                         filter ->
                                 access.whyReplay(subscriber.identity(), filter, QoS.AT_MOST_ONCE)
                                         .allowed(),
-                        topic -> subscriber.permission().includes(topic)));
+                        topic -> subscriber.permission().includes(topic),
+                        pattern -> access.readable(subscriber.identity(), pattern)));
     }
 
     /** Nothing may be queued, because a QoS 0 message would overtake it. */
@@ -86,13 +90,43 @@ record TransientStreamFeed(
     }
 
     @Override
-    public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
-        if (exceedsQueue(message, qos)) {
-            // An overflow would disconnect the reader at this message on every attempt.
-            subscriber.dropped(message, qos, DropListener.Cause.QUEUE_FULL);
-        } else {
-            subscriber.replay(message, qos, retain, subscription);
-        }
+    public int packetBytesMax() {
+        return connection.out().packetBytesMax();
+    }
+
+    @Override
+    public QoS lowestQos() {
+        return QoS.AT_MOST_ONCE;
+    }
+
+    @Override
+    public Assignment assignment() {
+        return Assignment.ALL;
+    }
+
+    @Override
+    public Provenance provenance() {
+        return broker.features().shards().provenance();
+    }
+
+    @Override
+    public void tooLarge(Message message, QoS qos) {
+        subscriber.dropped(
+                message,
+                qos,
+                exceedsQueue(message, qos)
+                        ? DropListener.Cause.QUEUE_FULL
+                        : DropListener.Cause.TOO_LARGE);
+    }
+
+    @Override
+    public void deliver(
+            StreamEntry entry,
+            Message message,
+            QoS qos,
+            boolean retain,
+            Subscription subscription) {
+        subscriber.replay(message, qos, retain, subscription);
     }
 
     /** The position ends with the connection. */

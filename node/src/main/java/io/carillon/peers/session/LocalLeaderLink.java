@@ -168,6 +168,11 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     }
 
     @Override
+    public int packetBytesMax() {
+        return connection.channel().packetBytesMax();
+    }
+
+    @Override
     @AnyThread
     public boolean probe(Consumer<Liveness> response) {
         return connection.channel().probe(response);

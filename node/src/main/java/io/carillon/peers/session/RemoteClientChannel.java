@@ -40,6 +40,7 @@ final class RemoteClientChannel implements ClientChannel {
 
     private volatile boolean congested;
     private volatile boolean broken;
+    volatile int packetBytesMax = Integer.MAX_VALUE;
 
     // On its lane.
 
@@ -150,6 +151,11 @@ final class RemoteClientChannel implements ClientChannel {
     @AnyThread
     public boolean congested() {
         return congested || broken || underWay.get() > BYTES_MAX;
+    }
+
+    @Override
+    public int packetBytesMax() {
+        return packetBytesMax;
     }
 
     /** The node of the connection says whether that takes more. On its lane. */

@@ -66,6 +66,12 @@ final class RemoteClients {
         switch (message) {
             case Attach attach -> attach(from, attach);
             case Reattach reattach -> reattach(from, reattach);
+            case SessionMessage.PacketLimit(long number, int bytesMax) -> {
+                RemoteClientChannel channel = find(from, number);
+                if (channel != null) {
+                    channel.packetBytesMax = bytesMax;
+                }
+            }
             case SessionMessage.Probed(long number, var liveness) -> {
                 RemoteClientChannel channel = find(from, number);
                 if (channel != null && channel.onProbed != null) {

@@ -34,7 +34,7 @@ final class RemoteLeaderLink implements LeaderLink {
     @Override
     public boolean attach() {
         AttachRequest request = connection.request();
-        return tell(
+        return announce(
                 new SessionMessage.Attach(
                         number,
                         request.clientId(),
@@ -50,7 +50,7 @@ final class RemoteLeaderLink implements LeaderLink {
     @Override
     public boolean reattach() {
         AttachRequest request = connection.request();
-        return tell(
+        return announce(
                 new SessionMessage.Reattach(
                         number,
                         request.clientId(),
@@ -71,6 +71,15 @@ final class RemoteLeaderLink implements LeaderLink {
     @Override
     public @Nullable Attached end() {
         return null;
+    }
+
+    private boolean announce(SessionMessage attach) {
+        boolean sent = tell(attach);
+        int limit = connection.channel().packetBytesMax();
+        if (sent && limit < Integer.MAX_VALUE) {
+            tell(new SessionMessage.PacketLimit(number, limit));
+        }
+        return sent;
     }
 
     private boolean tell(SessionMessage message) {

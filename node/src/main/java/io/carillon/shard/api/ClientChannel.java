@@ -54,6 +54,11 @@ public interface ClientChannel {
         return false;
     }
 
+    /** The client's Maximum Packet Size, as far as it is known. Any thread. */
+    default int packetBytesMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /** True if the connection is on another node than the shard. */
     default boolean isRemote() {
         return node() != null;

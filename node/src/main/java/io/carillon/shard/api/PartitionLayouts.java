@@ -131,7 +131,7 @@ public final class PartitionLayouts {
         }
     }
 
-    private int wanted(String consumer) {
+    public int wanted(String consumer) {
         PartitionedConsumer declared = consumers.get(consumer);
         return declared == null ? 0 : declared.partitions();
     }

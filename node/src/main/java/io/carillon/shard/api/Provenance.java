@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.RetainedRow;
+import io.carillon.stream.StreamEntry;
 import io.carillon.topic.TopicSets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stamps the messages of selected topics with their publisher and arrival time. Thread-safe. */
@@ -74,6 +76,19 @@ public record Provenance(List<String> filters, InstantSource clock) {
         return message.properties().without(TIME::equals).equals(expected)
                 ? row
                 : new RetainedRow(message.with(expected), row.qos(), author);
+    }
+
+    /** The same for a stream's message. */
+    public Message verify(StreamEntry entry) {
+        Message message = entry.message();
+        if (!appliesTo(message.topic())) {
+            return message;
+        }
+        return message.with(
+                identified(message, entry.clientId(), new Principal(entry.user(), Set.of()))
+                        .plus(
+                                TIME,
+                                TIME_FORMAT.format(Instant.ofEpochMilli(entry.arrivalMillis()))));
     }
 
     private Message stamped(

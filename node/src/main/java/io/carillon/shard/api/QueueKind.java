@@ -78,6 +78,11 @@ public enum QueueKind {
         return clientId.substring(prefix.length(), end < 0 ? clientId.length() : end);
     }
 
+    /** The name of a stream reader, which all partitions of a sink or work queue share. */
+    public String readerName(String clientId) {
+        return this == SINK || this == WORK_QUEUE ? clientId(nameOf(clientId)) : clientId;
+    }
+
     /** Names a queue of this kind in a message, such as "work queue resize". */
     public String describe(String clientId) {
         return switch (this) {

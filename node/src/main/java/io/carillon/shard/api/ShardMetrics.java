@@ -3,6 +3,7 @@ package io.carillon.shard.api;
 import io.carillon.backpressure.SlowedPublishers;
 import io.carillon.timing.Durations;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +25,11 @@ public final class ShardMetrics {
     public final LongAdder droppedSlowReader = new LongAdder();
     public final LongAdder jobsRejected = new LongAdder();
     public final LongAdder readersOvertaken = new LongAdder();
+    public final LongAdder replayTooLarge = new LongAdder();
+
+    /** By the shard of the readers' sessions. */
+    public final Map<Integer, List<ReaderLag>> readerLags = new ConcurrentHashMap<>();
+
     public final SlowedPublishers slowedPublishers = new SlowedPublishers();
     public final LongAdder streamDropped = new LongAdder();
     public final LongAdder reserveUsed = new LongAdder();

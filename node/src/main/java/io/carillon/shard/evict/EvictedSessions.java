@@ -3,6 +3,7 @@ package io.carillon.shard.evict;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.BroadcastRow;
 import io.carillon.record.EvictedRow;
+import io.carillon.record.StreamCursor;
 import io.carillon.session.DurableSession;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.api.Publication;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -119,6 +121,12 @@ public final class EvictedSessions {
 
     public Evictor evictor() {
         return evictor;
+    }
+
+    /** The stream cursors of an evicted session, which stays on disk. */
+    public Map<String, StreamCursor> streams(String clientId) {
+        EvictedRow row = store.get(clientId);
+        return row == null ? Map.of() : new EvictedQueue(shard, store, row).session.streams();
     }
 
     /** Loads what a new leader needs; returns true if more is left. */

@@ -528,10 +528,7 @@ public final class Attachments {
     private void disconnect(Client client) {
         client.channel = null;
         shard.connected().remove(client);
-        if (client.readers != null) {
-            client.readers.close();
-            client.readers = null;
-        }
+        client.closeReaders();
         DurableSubscriber subscriber = client.subscriber;
         if (subscriber != null && subscriber.online()) {
             subscriber.session().outbox().forgetReadAhead();

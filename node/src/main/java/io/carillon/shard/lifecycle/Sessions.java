@@ -268,6 +268,7 @@ public final class Sessions implements EvictedSessions.Host {
         for (Subscription subscription : session.subscriptions().values()) {
             shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
         }
+        client.closeReaders();
         client.requireSubscriber().leave();
         shard.metrics().sessions.addAndGet(-devices(client));
         shard.sessionQuota().forget(client);
@@ -452,6 +453,7 @@ public final class Sessions implements EvictedSessions.Host {
         publishWill(client);
         expiry.cancel(client.id);
         shard.clients().remove(client.id);
+        client.closeReaders();
         SinkQueue sink = sinks.remove(client) ? client.sink() : null;
         DurableSession session = client.session;
         if (session != null) { // out of the trie, before anything may be refused

@@ -28,7 +28,7 @@ record RetainedWriter(
     private static final int LOW_DISK_MESSAGES_MAX = 16;
 
     boolean hasConsumer() {
-        return client.isConnected() || client.sink() != null;
+        return client.isConnected() || StreamSource.isConsumer(client);
     }
 
     /** Also true for a message that exceeds the whole queue, since waiting would not help. */

@@ -8,35 +8,46 @@ import io.carillon.record.StreamCursor;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ReplayRights;
+import io.carillon.shard.replay.Assignment;
 import io.carillon.shard.replay.ReaderSession;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.stream.StreamEntry;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds streams into the queue of a connected persistent session. A queue entry and the position
- * after it share a record, so a failover neither skips nor repeats a message.
+ * Feeds streams into the queue of a sink, work queue or connected persistent session. A queue entry
+ * and the position after it share a record, so a failover neither skips nor repeats a message.
  */
 public final class StreamFeed implements ReaderSession {
 
     /** Includes messages in flight: each stalled reader keeps that much of the stream on disk. */
     private static final long QUEUE_BYTES_MAX = 1024 * 1024;
 
+    // A consumer's read-ahead has to fill a sink's batches and the windows of many workers.
+    private static final int CONSUMER_MESSAGES_MAX = 8_192;
+    private static final long CONSUMER_BYTES_MAX = 16 << 20;
+
     private final ShardContext shard;
     private final Client client;
     private final DurableSession session;
     private final RetainedWriter writer;
     private final ReplayProgress progress;
+    private final SendScheduler scheduler;
+    private final Assignment assignment;
 
     private StreamFeed(
             ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
         this.shard = shard;
         this.client = client;
+        this.scheduler = scheduler;
+        this.assignment = StreamSource.assignment(client);
         this.session = session;
         this.writer = new RetainedWriter(shard, client, session, scheduler);
         this.progress = new ReplayProgress(shard, session);
@@ -48,8 +59,10 @@ public final class StreamFeed implements ReaderSession {
         DurableSession session = client.session;
         if (session != null
                 && !session.streams().isEmpty()
-                && client.readers == null
-                && client.listening() != null) {
+                && (StreamSource.isConsumer(client)
+                        ? StreamSource.prepare(shard, client, session)
+                        : client.listening() != null)
+                && client.readers == null) {
             StreamReaders readers =
                     new StreamReaders(
                             shard.settings().features().streams(),
@@ -88,7 +101,9 @@ public final class StreamFeed implements ReaderSession {
 
     @Override
     public CompletableFuture<ReplayRights> rights() {
-        return shard.rights().ofReader(client.id, client.principal);
+        return client.kind().isInternal()
+                ? CompletableFuture.completedFuture(ReplayRights.ALL)
+                : shard.rights().ofReader(client.id, client.principal);
     }
 
     /** Only what is sent at once is copied, so an erasure or a revocation covers all the rest. */
@@ -96,6 +111,12 @@ public final class StreamFeed implements ReaderSession {
     public boolean hasRoom(int bytes) {
         Outbox outbox = session.outbox();
 
+        if (StreamSource.isConsumer(client)) {
+            return writer.hasRoom(bytes)
+                    && outbox.messages() < CONSUMER_MESSAGES_MAX
+                    && outbox.bytes() < CONSUMER_BYTES_MAX
+                    && shard.journal().takesMore();
+        }
         return outbox.fitsWindow()
                 && (outbox.messages() == 0 || outbox.bytes() < QUEUE_BYTES_MAX)
                 && writer.hasRoom(bytes)
@@ -104,17 +125,63 @@ public final class StreamFeed implements ReaderSession {
 
     @Override
     public boolean exceedsQueue(Message message, QoS qos) {
-        return message.bytes() > session.outbox().limits().bytesMax();
+        return !StreamSource.isConsumer(client)
+                && message.bytes() > session.outbox().limits().bytesMax();
     }
 
     @Override
-    public void deliver(Message message, QoS qos, boolean retain, Subscription subscription) {
-        writer.add(message, qos, retain, subscription.identifier());
+    public int packetBytesMax() {
+        return client.channel == null ? Integer.MAX_VALUE : client.channel.packetBytesMax();
+    }
+
+    /** The position would pass a QoS 0 message whether or not it arrives. */
+    @Override
+    public QoS lowestQos() {
+        return QoS.AT_LEAST_ONCE;
+    }
+
+    @Override
+    public Assignment assignment() {
+        return assignment;
+    }
+
+    @Override
+    public Provenance provenance() {
+        return shard.settings().features().provenance();
+    }
+
+    @Override
+    public void tooLarge(Message message, QoS qos) {
+        boolean queue = exceedsQueue(message, qos);
+        (queue ? shard.metrics().queueFull : shard.metrics().replayTooLarge).increment();
+        shard.decided(
+                client,
+                message.topic(),
+                qos,
+                queue ? DropRecord.Reason.QUEUE_FULL : DropRecord.Reason.TOO_LARGE);
+    }
+
+    @Override
+    public void deliver(
+            StreamEntry entry,
+            Message message,
+            QoS qos,
+            boolean retain,
+            Subscription subscription) {
+        if (StreamSource.isConsumer(client)) {
+            StreamSource.add(shard, client, entry, message, scheduler);
+        } else {
+            writer.add(message, qos, retain, subscription.identifier());
+        }
     }
 
     @Override
     public void moved(Subscription subscription, StreamCursor cursor) {
-        progress.move(subscription.filter().text(), cursor);
+        progress.move(
+                subscription.filter().text(),
+                shard.settings().features().streams().allowsConsumers()
+                        ? cursor
+                        : cursor.withHistory(0, null));
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.StreamCursor;
+import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.ReplayRights;
+import io.carillon.stream.StreamEntry;
 import java.util.concurrent.CompletableFuture;
 
 /** A connected session, as its stream readers use it. On the session's loop. */
@@ -24,10 +26,22 @@ public interface ReaderSession {
     /** Whether a message of this size would be accepted without dropping or overtaking another. */
     boolean hasRoom(int bytes);
 
-    /** Whether {@link #deliver} drops the message because even an empty queue is too small. */
+    /** Whether even an empty queue is too small. */
     boolean exceedsQueue(Message message, QoS qos);
 
-    void deliver(Message message, QoS qos, boolean retain, Subscription subscription);
+    int packetBytesMax();
+
+    /** The QoS to which a message is raised, unless the subscription's is lower. */
+    QoS lowestQos();
+
+    Assignment assignment();
+
+    Provenance provenance();
+
+    void tooLarge(Message message, QoS qos);
+
+    void deliver(
+            StreamEntry entry, Message message, QoS qos, boolean retain, Subscription subscription);
 
     /** Follows each {@link #deliver} at once, so that both can be committed together. */
     void moved(Subscription subscription, StreamCursor cursor);

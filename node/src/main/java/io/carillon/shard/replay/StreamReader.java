@@ -1,7 +1,6 @@
 package io.carillon.shard.replay;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
@@ -11,17 +10,22 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.StreamCursor;
 import io.carillon.shard.api.ReplayRights;
+import io.carillon.stream.Displaced;
 import io.carillon.stream.PageMemory;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
+import io.carillon.topic.TopicScope;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StreamReader {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
-    private static final String GAP_PROPERTY = "stream-gap";
+    private static final int SCOPE_LENGTH_MAX = 16_384;
     private static final int PAGE_MESSAGES = 256;
     private static final int PAGE_MESSAGES_MIN = 16;
     private static final int PAGE_BYTES = 64 * 1024;
@@ -43,6 +47,7 @@ final class StreamReader {
     private final ReaderSession session;
     private final StreamFilter filter;
     private final Runnable wake;
+    private final ReplayMessages messages;
     private Subscription subscription;
     private StreamCursor cursor = StreamCursor.INITIAL;
     private @Nullable CompletableFuture<?> request;
@@ -63,6 +68,13 @@ final class StreamReader {
     private PageMemory.@Nullable Lease lease;
     private final ArrayDeque<StreamEntry> entries = new ArrayDeque<>(0);
     private long[] pageEnd = {};
+    private final List<Displaced> displaced = new ArrayList<>(0);
+
+    /** Whether all that is older than the start time lies before the page's end. */
+    private boolean passesStart;
+
+    private TopicScope scope = TopicScope.NONE;
+    private TopicScope everReadable = TopicScope.NONE;
     private Predicate<Topic> readable = _ -> false;
 
     StreamReader(
@@ -75,6 +87,9 @@ final class StreamReader {
         this.subscription = subscription;
         this.filter = Objects.requireNonNull(StreamFilter.of(subscription.filter()));
         this.wake = wake;
+        this.messages =
+                new ReplayMessages(
+                        session, StreamFilter.deliveryPrefix(subscription.filter().text()));
     }
 
     void update(Subscription changed, StreamCursor start) {
@@ -87,7 +102,7 @@ final class StreamReader {
     }
 
     boolean hasStarted() {
-        return cursor.isResolved() || (paused && !startsAtEnd());
+        return (cursor.isResolved() && cursor.scope() != null) || (paused && !startsAtEnd());
     }
 
     private boolean startsAtEnd() {
@@ -117,7 +132,7 @@ final class StreamReader {
 
     private void dropPage() {
         if (!entries.isEmpty()) {
-            neededBytes = entries.element().bytes();
+            neededBytes = Math.max(neededBytes, entries.element().bytes());
             entries.clear();
         }
         if (lease != null) {
@@ -147,8 +162,11 @@ final class StreamReader {
     /** Returns whether it consumed a message. */
     boolean advance(boolean mayDeliver) {
         int before = entries.size();
-        while (mayDeliver && !entries.isEmpty() && session.hasRoom(entries.element().bytes())) {
-            deliver(entries.remove());
+        while (mayDeliver
+                && !entries.isEmpty()
+                && session.hasRoom(0)
+                && deliver(entries.element())) {
+            entries.poll();
         }
         int consumed = before - entries.size();
         if (!entries.isEmpty() && !mayKeepPage()) {
@@ -172,10 +190,10 @@ final class StreamReader {
             awaitDeclaration();
         } else if (!cursor.isResolved()) {
             resolve(stream);
-        } else if (cursor.stream() != stream.id().key()) {
-            restartIn(stream);
-        } else if (revoked) {
+        } else if (revoked || cursor.scope() == null) {
             await(session.rights().copy(), this::authorize);
+        } else if (!StreamStart.belongs(cursor, stream.id())) {
+            restartIn(stream);
         } else if (mayDeliver && session.hasRoom(neededBytes)) {
             read(stream);
         }
@@ -193,13 +211,13 @@ final class StreamReader {
     /** All messages of a stream that was created again are newer than the subscription. */
     private void restartIn(StreamSpec stream) {
         if (catalog.isComplete()) {
-            move(StreamCursor.startingAt(new StreamOffset(cursor.sinceMillis())));
-            resolve(stream);
+            move(StreamStart.restart(catalog, stream.id(), topics(stream), cursor));
+            session.post(wake);
         }
     }
 
     private void resolve(StreamSpec stream) {
-        long since = startsAtEnd() ? 0 : cursor.sinceMillis();
+
         CompletableFuture<long[]> start =
                 catalog.store().resolve(stream.id(), topics(stream), cursor.sinceMillis());
         // A time remains valid, so an unavailable partition need not delay the others.
@@ -208,28 +226,30 @@ final class StreamReader {
                         ? start
                         : start.exceptionally(
                                 _ -> StreamRead.of(stream.id(), topics(stream)).position()),
-                offsets -> move(new StreamCursor(stream.id().key(), since, offsets, 0)));
+                offsets ->
+                        move(
+                                StreamStart.at(
+                                        stream.id(),
+                                        cursor.sinceMillis(),
+                                        offsets,
+                                        session.nowMillis())));
     }
 
-    /** A lone {@code #} stands for the whole stream, also if its topics begin with {@code $}. */
     private TopicFilter topics(StreamSpec stream) {
-        String pattern =
-                filter.pattern().equals("#") && stream.filter().startsWith("$")
-                        ? stream.filter().split("/", 2)[0] + "/#"
-                        : filter.pattern();
-        return new TopicFilter(pattern, null, pattern);
+        return StreamStart.topics(filter, stream);
     }
 
     private void read(StreamSpec stream) {
         StreamRead read =
                 StreamRead.of(stream.id(), topics(stream))
-                        .at(cursor.offsets())
+                        .at(session.assignment().restrict(cursor.offsets()))
                         .between(cursor.sinceMillis(), Long.MAX_VALUE)
                         .limit(pageMessages, PAGE_BYTES)
                         .waiting(WAIT_MILLIS);
         PageMemory.Lease next = catalog.store().pageMemory().lease();
         lease = next;
         neededBytes = 0;
+        passesStart = cursor.sinceMillis() <= session.nowMillis();
         CompletableFuture<StreamPage> page = catalog.store().read(read);
         request = page;
         var _ =
@@ -251,7 +271,22 @@ final class StreamReader {
 
     private void authorize(ReplayRights rights) {
         readable = rights.topics();
-        revoked = !rights.history().test(filter);
+        StreamSpec stream = catalog.find(filter.stream());
+        scope = rights.scope().apply(stream == null ? filter.pattern() : topics(stream).pattern());
+        everReadable =
+                TopicScope.union(
+                        Stream.of(
+                                scope,
+                                everReadable,
+                                TopicScope.decode(Objects.requireNonNullElse(cursor.scope(), ""))));
+        String stored = everReadable.encode();
+        move(
+                cursor.withHistory(
+                        cursor.startedMillis(),
+                        stored.length() > SCOPE_LENGTH_MAX
+                                ? Objects.requireNonNullElse(cursor.scope(), "")
+                                : stored));
+        revoked = !rights.history().test(filter) || scope.equals(TopicScope.NONE);
         paused = revoked;
         if (revoked) {
             warn("the ACL does not allow it; the reader keeps its position until a rule does");
@@ -267,7 +302,12 @@ final class StreamReader {
         // Moves past all gaps now, so that rereading a part of the page reports none twice.
         long[] first = page.next().clone();
         page.entries().reversed().forEach(entry -> first[entry.partition()] = entry.offset());
-        move(cursor.at(first).withGap(cursor.gap() + page.overtaken()));
+        displaced.clear();
+        page.displaced().stream()
+                .filter(each -> each.millis() > cursor.startedMillis())
+                .forEach(displaced::add);
+        passesStart &= page.atEnd() && !page.unavailable();
+        move(passing(first, page.entries().isEmpty(), page.overtaken()));
         entries.addAll(page.entries());
         pageEnd = page.next();
         paused = page.unavailable() && page.atEnd() && entries.isEmpty();
@@ -278,35 +318,65 @@ final class StreamReader {
         }
     }
 
-    private void deliver(StreamEntry entry) {
-        StreamCursor next =
-                entries.isEmpty()
-                        ? cursor.at(pageEnd)
-                        : cursor.past(entry.partition(), entry.offset());
-        SubscriptionOptions options = subscription.options();
-        Message message = entry.message();
-        QoS qos = entry.qos().min(options.maximumQos());
-        if (!readable.test(message.topic())) {
-            session.denied(message.topic(), qos);
-        } else if (!(options.noLocal() && session.clientId().equals(entry.clientId()))) {
-            Message marked = withGap(message);
-            try {
-                session.deliver(
-                        marked, qos, entry.retain() && options.retainAsPublished(), subscription);
-            } catch (RuntimeException e) {
-                dropPage(); // the cursor still points at this entry
-                throw e;
+    /** The cursor at later offsets of the page, with the tombstones on the way in its gap. */
+    private StreamCursor passing(long[] offsets, boolean endsPage, long missed) {
+        long gap = cursor.gap() + missed;
+        for (Displaced each : displaced) {
+            if (each.offset() >= cursor.offsets()[each.partition()]
+                    && each.offset() < offsets[each.partition()]) {
+                gap += each.messages();
             }
-            next = next.withGap(session.exceedsQueue(marked, qos) ? cursor.gap() + 1 : 0);
         }
-        move(next);
+        StreamCursor next = cursor.at(offsets).withGap(gap);
+        return endsPage && passesStart ? next.withoutTime() : next;
     }
 
-    /** Only the broker reports gaps, so a publisher's property of that name is removed. */
-    private Message withGap(Message message) {
-        MessageProperties own = message.properties().without(GAP_PROPERTY::equals);
-        return message.with(
-                cursor.gap() == 0 ? own : own.plus(GAP_PROPERTY, Long.toString(cursor.gap())));
+    /** Delivers or skips the page's first entry. False if the session has no room for it. */
+    private boolean deliver(StreamEntry entry) {
+        boolean last = entries.size() == 1;
+        StreamCursor next =
+                passing(
+                        last ? pageEnd : cursor.past(entry.partition(), entry.offset()).offsets(),
+                        last,
+                        0);
+        SubscriptionOptions options = subscription.options();
+        Topic topic = entry.message().topic();
+        QoS qos =
+                (entry.qos().acknowledged() ? entry.qos() : session.lowestQos())
+                        .min(options.maximumQos());
+        if (!readable.test(topic)) {
+            session.denied(topic, qos);
+            // A topic that was never readable is no loss, and its traffic stays private.
+            next =
+                    next.withGap(
+                            next.gap()
+                                    + (everReadable.includes(topic) && !scope.includes(topic)
+                                            ? 1
+                                            : 0));
+        } else if (!(options.noLocal() && session.clientId().equals(entry.clientId()))) {
+            long reported = cursor.gap(); // queueing may drop an earlier message
+            Message message = messages.of(entry, next, qos, subscription.identifier());
+            if (message == null) {
+                session.tooLarge(entry.message(), qos);
+            } else if (session.hasRoom(message.bytes())) {
+                session.deliver(
+                        entry,
+                        message,
+                        qos,
+                        entry.retain() && options.retainAsPublished(),
+                        subscription);
+            } else {
+                neededBytes = message.bytes();
+                return false;
+            }
+            next = next.withGap(message == null ? next.gap() + 1 : cursor.gap() - reported);
+        }
+        move(next);
+        return true;
+    }
+
+    void addGap(long count) {
+        move(cursor.withGap(cursor.gap() + count));
     }
 
     private void move(StreamCursor next) {

@@ -58,6 +58,13 @@ public final class StreamReaders {
         session.post(this::resume);
     }
 
+    public void addGap(String filter, long count) {
+        StreamReader reader = readers.get(filter);
+        if (reader != null) {
+            reader.addGap(count);
+        }
+    }
+
     public void confirm() {
         unconfirmed--;
         session.post(this::resume);

@@ -3,9 +3,16 @@ package io.carillon.shard.replay;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
+import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.record.StreamCursor;
 import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamRead;
+import io.carillon.stream.StreamSpec;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a new subscription reads a stream, and from where. */
@@ -24,7 +31,7 @@ public final class StreamStart {
         }
         if (filter.isShared()) {
             throw new InvalidTopic(
-                    "a stream reader cannot be shared; give each client its own filter, or use a work queue");
+                    "a stream reader cannot be shared; declare a work queue with this name and filter");
         }
         StreamFilter parts = StreamFilter.of(filter);
         if (parts == null) {
@@ -34,6 +41,85 @@ public final class StreamStart {
         if (catalog.isComplete() && catalog.find(parts.stream()) == null) {
             throw new InvalidTopic("there is no such stream; see carillonctl stream list");
         }
-        return parts.start(properties, nowMillis);
+        StreamOffset start = parts.start(properties, nowMillis);
+        if (!catalog.allowsConsumers()
+                && (start.position() != null
+                        || !StreamFilter.deliveryPrefix(filter.text()).isEmpty())) {
+            throw new InvalidTopic(
+                    "positions and @prefixed need feature level 4; run carillonctl cluster finalize");
+        }
+        check(catalog.find(parts.stream()), start);
+        return start;
+    }
+
+    /** Throws {@link InvalidTopic} for a truncated position. One from a deleted stream is valid. */
+    public static void check(@Nullable StreamSpec stream, StreamOffset start) {
+        StreamPosition position = start.position();
+        if (stream != null
+                && position != null
+                && position.stream() == stream.id().key()
+                && position.offsets().length != stream.id().partitions()) {
+            throw new InvalidTopic(
+                    "the position is incomplete; use the whole value of a stream-position property");
+        }
+    }
+
+    /** A lone {@code #} stands for the whole stream, also if its topics begin with {@code $}. */
+    public static TopicFilter topics(StreamFilter filter, StreamSpec stream) {
+        String pattern =
+                filter.pattern().equals("#") && stream.filter().startsWith("$")
+                        ? stream.filter().split("/", 2)[0] + "/#"
+                        : filter.pattern();
+        return new TopicFilter(pattern, null, pattern);
+    }
+
+    /** The cursor for the offsets that were just found for a time. */
+    public static StreamCursor at(StreamId stream, long millis, long[] offsets, long nowMillis) {
+        if (millis == StreamOffset.LATEST.millis()) {
+            return new StreamCursor(stream.key(), 0, offsets, 0);
+        }
+        boolean exact = millis <= nowMillis && offsets[0] != StreamRead.START;
+        return new StreamCursor(stream.key(), exact ? 0 : millis, offsets, 0, nowMillis, null);
+    }
+
+    public static boolean belongs(StreamCursor cursor, StreamId stream) {
+        return cursor.stream() == stream.key() && cursor.offsets().length == stream.partitions();
+    }
+
+    /**
+     * The start of a stream that was created again, with a gap for what was unread in the deleted
+     * one.
+     */
+    static StreamCursor restart(
+            StreamCatalog catalog, StreamId stream, TopicFilter topics, StreamCursor former) {
+        long[] offsets = former.offsets();
+        long missed =
+                catalog.deletedEnd(stream.name())
+                        .filter(
+                                end ->
+                                        end.stream() == former.stream()
+                                                && end.offsets().length == offsets.length)
+                        .map(end -> unread(offsets, end.offsets(), topics))
+                        .orElse(1L);
+        return new StreamCursor(
+                stream.key(),
+                former.sinceMillis(),
+                new long[stream.partitions()],
+                former.gap() + missed,
+                0,
+                former.scope());
+    }
+
+    private static long unread(long[] offsets, long[] ends, TopicFilter topics) {
+        // A reader of one topic stays at 0 in the other partitions.
+        boolean one =
+                !topics.hasWildcard()
+                        && Arrays.stream(offsets)
+                                .anyMatch(each -> each > 0 && each != StreamRead.SKIP);
+        // A reader beyond the end shows that messages arrived during the deletion.
+        return IntStream.range(0, offsets.length)
+                .filter(i -> offsets[i] != StreamRead.SKIP && (!one || offsets[i] > 0))
+                .mapToLong(i -> offsets[i] > ends[i] ? 1 : ends[i] - Math.max(0, offsets[i]))
+                .sum();
     }
 }

@@ -130,6 +130,14 @@ public final class Client implements Watcher.Party {
         return DropHistory.newestFirst(dropHistory);
     }
 
+    /** New readers continue from the session's cursors. */
+    public void closeReaders() {
+        if (readers != null) {
+            readers.close();
+            readers = null;
+        }
+    }
+
     public boolean isConnected() {
         return channel != null;
     }

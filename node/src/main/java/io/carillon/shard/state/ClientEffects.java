@@ -1,19 +1,24 @@
 package io.carillon.shard.state;
 
+import io.carillon.mqtt.packet.DeliveryProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
 import io.carillon.session.Effects;
 import io.carillon.session.QueueExit;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
+import io.carillon.topic.TopicSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,6 +65,7 @@ public final class ClientEffects implements Effects {
         Message message = queued.message();
         if (message != null) {
             shard.decided(client, message.topic(), queued.qos(), DropRecord.Reason.of(cause));
+            addToGap(message, cause == DropListener.Cause.EXPIRED ? 0 : 1);
         }
         switch (cause) {
             case EXPIRED -> metrics.droppedExpired.increment();
@@ -139,6 +145,40 @@ public final class ClientEffects implements Effects {
                     "withholding queued messages from client {}: there is no record that it could ever read them; they are kept for acl.withholdTimeout; to deliver them, grant the permission and set acl.deliverUnverified",
                     client.id);
         }
+    }
+
+    /**
+     * A message leaves unsent. If it was replayed, a later one reports the loss and the gap that it
+     * carried.
+     */
+    public void addToGap(Message message, int lost) {
+        DurableSession session = client.session;
+        if (session == null
+                || session.streams().isEmpty()
+                || message.properties().find(DeliveryProperties.TIME) == null) {
+            return;
+        }
+        String gap = message.properties().find(DeliveryProperties.GAP);
+        long count = lost + (gap != null && gap.matches("[0-9]{1,12}") ? Long.parseLong(gap) : 0);
+        session.streams()
+                .forEach(
+                        (filter, cursor) -> {
+                            String delivered =
+                                    StreamFilter.deliveryPrefix(filter)
+                                            + Objects.requireNonNull(
+                                                            StreamFilter.of(TopicFilter.of(filter)))
+                                                    .pattern();
+                            if (count == 0
+                                    || !TopicSets.matches(delivered, message.topic().name())) {
+                                return;
+                            }
+                            if (client.readers != null) {
+                                client.readers.addGap(filter, count);
+                            } else {
+                                new ReplayProgress(shard, session)
+                                        .move(filter, cursor.withGap(cursor.gap() + count));
+                            }
+                        });
     }
 
     /** Hands the packets gathered so far to the connection. */

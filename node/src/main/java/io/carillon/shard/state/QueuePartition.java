@@ -55,6 +55,23 @@ public final class QueuePartition {
         return layouts.of(consumer, wanted.count());
     }
 
+    public int index() {
+        return index;
+    }
+
+    /**
+     * The number of partitions decides who reads which part of a stream, so it is fixed from the
+     * first read on.
+     */
+    private boolean readsStream() {
+        return session.streams().values().stream().anyMatch(each -> each.scope() != null);
+    }
+
+    /** Whether the partition knows which part of a stream is its own. */
+    public boolean isLayoutFinal() {
+        return readsStream() || layout().target() >= layouts.wanted(consumer);
+    }
+
     /** Whether the message belongs here. To be called right before it is queued. */
     public boolean accept(Publication publication) {
         if (!wanted.contains(publication.message().topic(), publication.addresses())) {
@@ -78,10 +95,15 @@ public final class QueuePartition {
     /**
      * Called about once a second, once the session has its subscriptions.
      *
-     * @param ordered whether new partitions must wait for this one's backlog
+     * @param keepsOrder whether new partitions must wait for this one's backlog
      */
-    public void advanceGrowth(boolean ordered) {
-        if (index == 0) {
+    public void advanceGrowth(boolean keepsOrder) {
+        // No key of a stream moves between partitions.
+        boolean ordered =
+                keepsOrder
+                        && !(readsStream()
+                                && session.streams().size() == session.subscriptions().size());
+        if (index == 0 && !readsStream()) {
             layouts.grow(consumer, wanted.count());
         }
         PartitionLayout layout = layout();

@@ -24,7 +24,14 @@ public record StreamKeys(int shard, long stream, int partition, boolean spread) 
     /** Topic → the number of its messages, in streams that limit it. */
     public static final char TOPIC_COUNT = 'n';
 
-    public static final List<Character> KINDS = List.of(CHECKPOINT, INDEX, LOG, TOPIC_COUNT);
+    /** Offset → the tombstone of a topic's displaced messages. From feature level 4. */
+    public static final char DISPLACED = 'd';
+
+    /** Topic → what retention has removed of it. From feature level 4. */
+    public static final char TRIMMED = 'r';
+
+    public static final List<Character> KINDS =
+            List.of(CHECKPOINT, INDEX, LOG, TOPIC_COUNT, DISPLACED, TRIMMED);
 
     /** Set in the partition's number, so that a restore can place each row by its key. */
     private static final int SPREAD = 0x4000;
@@ -53,6 +60,10 @@ public record StreamKeys(int shard, long stream, int partition, boolean spread) 
         return (fields.getShort(KIND_BYTES + Long.BYTES) & SPREAD) == 0
                 ? 0
                 : fields.getLong(KIND_BYTES);
+    }
+
+    public static String textOf(byte[] key) {
+        return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, StandardCharsets.UTF_8);
     }
 
     public static String topicOf(byte[] indexKey) {
@@ -92,6 +103,10 @@ public record StreamKeys(int shard, long stream, int partition, boolean spread) 
 
     public byte[] log(long offset) {
         return begin(LOG, Long.BYTES).putLong(offset).array();
+    }
+
+    public byte[] displaced(long offset) {
+        return begin(DISPLACED, Long.BYTES).putLong(offset).array();
     }
 
     public byte[] index(String topic, long offset) {

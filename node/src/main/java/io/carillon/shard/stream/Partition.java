@@ -205,12 +205,20 @@ final class Partition {
                         byTopic.computeIfAbsent(entry.topic(), _ -> new Offsets())
                                 .add(entry.offset()));
         index.remove(byTopic, changes);
+        boolean trims = cause == Removal.RETENTION || cause == Removal.DISK_BUDGET;
+        boolean recorded = shard.settings().features().allows(Capability.STREAM_CONSUMERS);
+        if (trims && recorded) {
+            trimmed().add(byTopic, changes);
+        }
         byTopic.forEach(
                 (topic, gone) -> {
                     if (gone.get(0) < state.countedTo) {
-                        long left =
-                                TopicCount.read(shard.store(), keys, topic).messages()
-                                        - gone.size();
+                        TopicCount before = TopicCount.read(shard.store(), keys, topic);
+                        if (recorded) {
+                            new DisplacedTopics(shard, keys)
+                                    .update(topic, before, gone, cause, changes);
+                        }
+                        long left = before.messages() - gone.size();
                         changes.add(new TopicCount(left, gone.last() + 1).row(keys, topic));
                     }
                 });
@@ -225,7 +233,7 @@ final class Partition {
                 state.gap = state.gap.plus(removed.size(), shard.now());
             }
         }
-        if (cause != Removal.SILENT) {
+        if (trims) {
             state.head = next;
             state.trimmedTo = next;
             state.trimmedMillis = removed.getLast().arrivalMillis();
@@ -257,6 +265,10 @@ final class Partition {
                     return !work.isSpent();
                 });
         return removed;
+    }
+
+    TrimmedTopics trimmed() {
+        return new TrimmedTopics(shard, this);
     }
 
     void findHead() {

@@ -6,6 +6,7 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamLag;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.StreamStore;
 import io.carillon.stream.partition.PartitionId;
@@ -45,6 +46,8 @@ final class PartitionServer {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     private static final int POLL_TICKS = 2;
+    private static final int SAMPLE_MESSAGES = 64;
+    private static final int SAMPLE_BYTES = 64 << 10;
     private static final int ERASED_MESSAGES = 2_048;
     private static final int ERASED_BYTES = 2 << 20;
 
@@ -94,7 +97,7 @@ final class PartitionServer {
             case Seek(long millis) -> millis != StreamStore.LATEST;
             case Measure(long oldestBytes) -> oldestBytes > 0;
             case Erase erase -> erase.from() == 0;
-            case Poll _, Trim _ -> false;
+            case Poll _, Trim _, PartitionRequest.Lag _ -> false;
         };
     }
 
@@ -168,8 +171,16 @@ final class PartitionServer {
                 spec == null || spec.ageMillisMax() == 0 ? 0 : now - spec.ageMillisMax() + 1;
         Retention retention = new Retention(shard, partition);
         return switch (request) {
-            case Read read ->
-                    new SliceReader(partition, read, retainedSince, now).read(partition.state.end);
+            case Read read -> {
+                Slice slice =
+                        new SliceReader(partition, read, retainedSince, now)
+                                .read(partition.state.end);
+                yield partition.state.countedTo == 0 || read.newestFirst() || read.from() < 0
+                        ? slice
+                        : new DisplacedTopics(shard, partition.keys).addTo(slice, read);
+            }
+            case PartitionRequest.Lag lag ->
+                    new PartitionResponse.Unread(lag(partition, lag, retainedSince, now));
             case Seek(long millis) ->
                     new Offset(partition.offsetAt(Math.max(millis, retainedSince)));
             case Poll(long from) -> changes(partition, from);
@@ -188,6 +199,34 @@ final class PartitionServer {
                 yield new Offset(partition.state.head);
             }
         };
+    }
+
+    /** Counts the first matches, and assumes that the rest are as dense. */
+    private static StreamLag lag(
+            Partition partition, PartitionRequest.Lag request, long retainedSince, long now) {
+        Checkpoint state = partition.state;
+        Read read =
+                new Read(
+                        request.filter(),
+                        request.from(),
+                        request.sinceMillis(),
+                        Long.MAX_VALUE,
+                        false,
+                        SAMPLE_MESSAGES,
+                        SAMPLE_BYTES,
+                        true);
+        Slice sample = new SliceReader(partition, read, retainedSince, now).read(state.end);
+        if (sample.entries().isEmpty()) {
+            return new StreamLag(0, Long.MAX_VALUE, 0, state.bytes);
+        }
+        StreamEntry first = sample.entries().getFirst();
+        long ahead = state.end - first.offset();
+        long messages = sample.entries().size() * ahead / (sample.next() - first.offset());
+        return new StreamLag(
+                Math.min(messages, state.messages),
+                first.arrivalMillis(),
+                (double) ahead / (state.end - state.head),
+                state.bytes);
     }
 
     private static Changes changes(Partition partition, long from) {
@@ -226,7 +265,7 @@ final class PartitionServer {
             shard.journal().requireRoom();
             // A deposed leader, which may lack matches, cannot commit this.
             shard.journal().append(new ShardRecord.Combined(List.of()));
-            long next = partition.remove(offsets, Removal.SILENT);
+            long next = partition.remove(offsets, Removal.ERASED);
             if (offsets.ceiling(next) != null) {
                 return new Erased(offsets.headSet(next).size(), next, to);
             }

@@ -121,7 +121,7 @@ record Retention(ShardContext shard, Partition partition) {
                         });
         boolean done =
                 victims.isEmpty()
-                        || (partition.remove(victims, Removal.SILENT) > victims.last()
+                        || (partition.remove(victims, Removal.DISPLACED) > victims.last()
                                 && victims.size() < VICTIMS_MAX);
         state.perTopicMax = perTopicMax;
         state.compactedTo = done ? next : from;

@@ -65,7 +65,7 @@ final class SliceReader {
             from = partition.offsetAt(Math.max(read.sinceMillis(), retainedSinceMillis));
         } else {
             from = Math.max(from, read.from());
-            overtaken = Math.clamp(state.trimmedTo - read.from(), 0, state.trimmedMessages);
+            overtaken = partition.trimmed().missed(read.filter(), read.from());
         }
         boolean exhausted = from >= to || readRange() || from >= to;
         long next = read.newestFirst() ? to : from;

@@ -27,7 +27,8 @@ public final class StreamCopier {
         switch (StreamKeys.kindOf(key)) {
             case StreamKeys.LOG -> PartitionLog.decode(value, partition);
             case StreamKeys.INDEX -> Offsets.decode(value);
-            case StreamKeys.TOPIC_COUNT -> TopicCount.decode(value);
+            case StreamKeys.DISPLACED -> DisplacedTopics.Tombstone.decode(value);
+            case StreamKeys.TOPIC_COUNT, StreamKeys.TRIMMED -> TopicCount.decode(value);
             default -> {
                 Checkpoint state = Checkpoint.decode(value);
                 state.resumeAt = Math.max(state.end, state.resumeAt) + SKIPPED_OFFSETS;

@@ -15,7 +15,11 @@ import io.carillon.storage.StoreView;
 record TopicCount(long messages, long from) {
 
     static TopicCount read(StoreView store, StreamKeys keys, String topic) {
-        byte[] row = store.get(Spaces.COUNTERS, keys.key(StreamKeys.TOPIC_COUNT, topic));
+        return read(store, keys.key(StreamKeys.TOPIC_COUNT, topic));
+    }
+
+    static TopicCount read(StoreView store, byte[] key) {
+        byte[] row = store.get(Spaces.COUNTERS, key);
         return row == null ? new TopicCount(0, 0) : decode(row);
     }
 
@@ -24,8 +28,12 @@ record TopicCount(long messages, long from) {
     }
 
     RowChange row(StreamKeys keys, String topic) {
+        return row(keys.key(StreamKeys.TOPIC_COUNT, topic));
+    }
+
+    RowChange row(byte[] key) {
         return FeatureKeys.change(
-                keys.key(StreamKeys.TOPIC_COUNT, topic),
+                key,
                 messages <= 0
                         ? null
                         : RowFormat.begin(20).putNumber(messages).putNumber(from).toBytes());

@@ -198,10 +198,16 @@ final class JobStore {
         lastChunk = List.of();
     }
 
-    /** Ends the backpressure of {@code whenFull: slow} once there is room. */
+    /**
+     * Ends the backpressure of {@code whenFull: slow}, and reads more of a stream, once there is
+     * room.
+     */
     void releasePublishers() {
         if (!outbox().isCrowded()) {
             queue.brake().release();
+        }
+        if (queue.client().readers != null) {
+            queue.client().readers.resume();
         }
     }
 

@@ -1,7 +1,9 @@
 package io.carillon.shard.work;
 
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
+import io.carillon.mqtt.packet.DeliveryProperties;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.JobFailures;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WorkQueue implements JobDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
-    private static final String DELIVERY_COUNT = "delivery-count";
+
     private static final String WORKER_LEFT = "its worker left";
 
     // A pause after each burst lets sockets and links drain when many workers take large jobs.
@@ -296,17 +298,17 @@ final class WorkQueue implements JobDispatcher {
         }
     }
 
-    /** A first delivery is the message as it was published. */
+    /** A first delivery has no count, not even one from its publisher. */
     private Message messageOf(Job job) {
         Message message = Stamp.removeFrom(store.load(job));
-        return job.failures.count() == 0
-                ? message
-                : new Message(
-                        message.topic(),
-                        message.payload(),
-                        message.properties()
-                                .plus(DELIVERY_COUNT, Integer.toString(job.failures.count() + 1)),
-                        message.expiresAtMillis());
+        MessageProperties own =
+                message.properties().without(DeliveryProperties.DELIVERY_COUNT::equalsIgnoreCase);
+        return message.with(
+                job.failures.count() == 0
+                        ? own
+                        : own.plus(
+                                DeliveryProperties.DELIVERY_COUNT,
+                                Integer.toString(job.failures.count() + 1)));
     }
 
     private void moveDeadLetters() {

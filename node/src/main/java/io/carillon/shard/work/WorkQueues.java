@@ -47,6 +47,7 @@ public final class WorkQueues {
     private final ShardContext shard;
     private final Sessions sessions;
     private final LongSupplier attachments;
+    private final Consumer<Client> resumeReaders;
     private final DeclaredQueues declared;
 
     /** By worker ID. */
@@ -54,7 +55,12 @@ public final class WorkQueues {
 
     private final Set<String> conflicts = new HashSet<>();
 
-    public WorkQueues(ShardContext shard, Sessions sessions, LongSupplier attachments) {
+    public WorkQueues(
+            ShardContext shard,
+            Sessions sessions,
+            LongSupplier attachments,
+            Consumer<Client> resumeReaders) {
+        this.resumeReaders = resumeReaders;
         this.shard = shard;
         this.sessions = sessions;
         this.attachments = attachments;
@@ -173,6 +179,7 @@ public final class WorkQueues {
                                         new JobStore(shard, stored, letters)));
         queue.configure(spec);
         stored.dispatcher = queue;
+        resumeReaders.accept(stored.client());
         return queue;
     }
 
@@ -211,6 +218,7 @@ public final class WorkQueues {
         if (Set.copyOf(queue.session().subscriptions().values()).equals(Set.copyOf(wanted))) {
             return;
         }
+        queue.client().closeReaders();
         ClientEffects effects = new ClientEffects(shard, queue.client());
         for (Subscription each : wanted) {
             queue.session().subscribe(each, effects);

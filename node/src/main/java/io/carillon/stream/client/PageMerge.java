@@ -1,5 +1,6 @@
 package io.carillon.stream.client;
 
+import io.carillon.stream.Displaced;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
@@ -30,6 +31,7 @@ final class PageMerge {
                     Comparator.comparingLong(Source::rank)
                             .thenComparing(Source::isDry)
                             .thenComparingInt(source -> source.partition.number()));
+    private final List<Displaced> displaced = new ArrayList<>();
     private long bytes;
     private long overtaken;
     private int refills;
@@ -72,6 +74,7 @@ final class PageMerge {
                         slice -> {
                             if (slice.isPresent()) {
                                 overtaken += slice.get().overtaken();
+                                displaced.addAll(slice.get().displaced());
                                 new Source(partition, slice.get(), divisor).enqueue();
                             } else {
                                 unavailable = true;
@@ -101,8 +104,10 @@ final class PageMerge {
             first.used++;
             first.enqueue();
         }
+        displaced.removeIf(each -> each.offset() >= position[each.partition()]);
         return CompletableFuture.completedFuture(
-                new StreamPage(entries, position, overtaken, sources.isEmpty(), unavailable));
+                new StreamPage(
+                        entries, position, overtaken, sources.isEmpty(), unavailable, displaced));
     }
 
     /** The unmerged rest of a slice. */

@@ -7,16 +7,21 @@ import io.carillon.stream.PageMemory;
 import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLag;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamStore;
 import io.carillon.stream.partition.PartitionId;
+import io.carillon.stream.partition.PartitionRequest;
 import io.carillon.stream.partition.PartitionRequest.Erase;
 import io.carillon.stream.partition.PartitionRequest.Seek;
+import io.carillon.stream.partition.PartitionResponse;
 import io.carillon.stream.partition.PartitionResponse.Erased;
 import io.carillon.stream.partition.PartitionResponse.Offset;
 import io.carillon.stream.partition.PartitionResponse.Slice;
 import io.carillon.stream.partition.PartitionTransport;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A node's {@link StreamStore}. */
@@ -107,6 +113,31 @@ public final class StreamClient implements StreamStore {
     @Override
     public PageMemory pageMemory() {
         return pages.memory;
+    }
+
+    @Override
+    public CompletableFuture<StreamLag> lag(StreamRead read) {
+        // The other partitions report only their size.
+        long[] offsets = new long[read.stream().partitions()];
+        Arrays.fill(offsets, StreamRead.SKIP);
+        for (int each : read.stream().partitionsOf(read.filter())) {
+            offsets[each] = read.position()[each];
+        }
+        List<StreamLag> parts = new ArrayList<>();
+        Function<PartitionId, CompletableFuture<?>> measure =
+                partition ->
+                        calls.retrying(
+                                        partition,
+                                        new PartitionRequest.Lag(
+                                                read.filter(),
+                                                offsets[partition.number()],
+                                                read.sinceMillis()),
+                                        PartitionResponse.Unread.class)
+                                .thenAccept(unread -> parts.add(unread.lag()));
+        int[] partitions = IntStream.range(0, offsets.length).toArray();
+
+        return onLoop(() -> PartitionCalls.forEach(read.stream(), partitions, measure))
+                .thenApply(_ -> StreamLag.sum(parts));
     }
 
     private StreamWatch watch(StreamId stream) {

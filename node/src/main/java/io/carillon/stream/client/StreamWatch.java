@@ -170,7 +170,10 @@ final class StreamWatch {
         Waiter(StreamRead read, CompletableFuture<StreamPage> result) {
             this.read = read;
             this.result = result;
-            this.partitions = stream.partitionsOf(read.filter());
+            this.partitions =
+                    Arrays.stream(stream.partitionsOf(read.filter()))
+                            .filter(each -> read.position()[each] != StreamRead.SKIP)
+                            .toArray();
             this.prefix = FilterPrefix.of(read.filter());
             this.position = read.position().clone();
         }
@@ -215,6 +218,7 @@ final class StreamWatch {
                     page.entries().isEmpty()
                             && page.atEnd()
                             && page.overtaken() == 0
+                            && page.displaced().isEmpty()
                             && !page.unavailable();
             if (empty && ++emptyReads < EMPTY_READS_MAX) {
                 position = page.next();

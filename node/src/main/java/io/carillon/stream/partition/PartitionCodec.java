@@ -4,6 +4,8 @@ import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.stream.Displaced;
+import io.carillon.stream.StreamLag;
 import io.carillon.stream.partition.PartitionRequest.Erase;
 import io.carillon.stream.partition.PartitionRequest.Measure;
 import io.carillon.stream.partition.PartitionRequest.Poll;
@@ -34,6 +36,7 @@ public final class PartitionCodec {
     private static final int ERASE = 4;
     private static final int MEASURE = 5;
     private static final int TRIM = 6;
+    private static final int LAG = 20;
 
     /** A request with its destination. */
     public record Call(PartitionId partition, PartitionRequest request) {}
@@ -53,6 +56,8 @@ public final class PartitionCodec {
                             .putNumber(read.messagesMax())
                             .putNumber(read.bytesMax())
                             .putFlag(read.oversize());
+            case PartitionRequest.Lag(TopicFilter filter, long from, long since) ->
+                    out.putByte(LAG).putText(filter.text()).putNumber(from).putNumber(since);
             case Seek(long millis) -> out.putByte(SEEK).putNumber(millis);
             case Poll(long from) -> out.putByte(POLL).putNumber(from);
             case Erase(TopicFilter filter, long from, long to, boolean dryRun) ->
@@ -71,12 +76,27 @@ public final class PartitionCodec {
     public static byte[] encode(PartitionResponse response) {
         FieldWriter out = new FieldWriter(256);
         switch (response) {
-            case Slice slice ->
-                    EntryFields.put(out, slice.entries())
-                            .putNumber(slice.next())
-                            .putNumber(slice.nextMillis())
-                            .putNumber(slice.overtaken())
-                            .putFlag(slice.atEnd());
+            case Slice slice -> {
+                EntryFields.put(out, slice.entries())
+                        .putNumber(slice.next())
+                        .putNumber(slice.nextMillis())
+                        .putNumber(slice.overtaken())
+                        .putFlag(slice.atEnd());
+                if (!slice.displaced().isEmpty()) { // from feature level 4
+                    out.putNumber(slice.displaced().size());
+                    slice.displaced()
+                            .forEach(
+                                    each ->
+                                            out.putNumber(each.offset())
+                                                    .putNumber(each.messages())
+                                                    .putNumber(each.millis()));
+                }
+            }
+            case PartitionResponse.Unread(StreamLag lag) ->
+                    out.putNumber(lag.messages())
+                            .putNumber(lag.oldestMillis())
+                            .putLong(Double.doubleToLongBits(lag.depth()))
+                            .putNumber(lag.storedBytes());
             case Offset(long value) -> out.putNumber(value);
             case Changes(long from, long to, Set<String> topics, boolean complete) -> {
                 out.putNumber(from).putNumber(to).putNumber(topics.size());
@@ -113,6 +133,9 @@ public final class PartitionCodec {
                             in.getInt(1, Integer.MAX_VALUE),
                             in.getInt(1, Integer.MAX_VALUE),
                             in.getFlag());
+            case LAG ->
+                    new PartitionRequest.Lag(
+                            TopicFilter.of(in.getText()), in.getNumber(), in.getNumber());
             case SEEK -> new Seek(in.getNumber());
             case POLL -> new Poll(in.getNumber());
             case ERASE ->
@@ -139,7 +162,24 @@ public final class PartitionCodec {
                             in.getNumber(),
                             in.getNumber(),
                             in.getNumber(),
-                            in.getFlag());
+                            in.getFlag(),
+                            in.atEnd()
+                                    ? List.of()
+                                    : list(
+                                            in,
+                                            () ->
+                                                    new Displaced(
+                                                            call.partition().number(),
+                                                            in.getNumber(),
+                                                            in.getNumber(),
+                                                            in.getNumber())));
+            case PartitionRequest.Lag _ ->
+                    new PartitionResponse.Unread(
+                            new StreamLag(
+                                    in.getNumber(),
+                                    in.getNumber(),
+                                    Double.longBitsToDouble(in.getLong()),
+                                    in.getNumber()));
             case Seek _, Trim _ -> new Offset(in.getNumber());
             case Poll _ ->
                     new Changes(

@@ -24,6 +24,9 @@ public sealed interface PartitionRequest {
             boolean oversize)
             implements PartitionRequest {}
 
+    /** Measures what is {@link PartitionResponse.Unread}. From feature level 4. */
+    record Lag(TopicFilter filter, long from, long sinceMillis) implements PartitionRequest {}
+
     /** Finds the {@link PartitionResponse.Offset} of a time. */
     record Seek(long sinceMillis) implements PartitionRequest {}
 

@@ -1,6 +1,8 @@
 package io.carillon.stream.partition;
 
+import io.carillon.stream.Displaced;
 import io.carillon.stream.StreamEntry;
+import io.carillon.stream.StreamLag;
 import java.util.List;
 import java.util.Set;
 
@@ -13,8 +15,24 @@ public sealed interface PartitionResponse {
      * @param nextMillis no unread message precedes this time in the direction of the read
      */
     record Slice(
-            List<StreamEntry> entries, long next, long nextMillis, long overtaken, boolean atEnd)
-            implements PartitionResponse {}
+            List<StreamEntry> entries,
+            long next,
+            long nextMillis,
+            long overtaken,
+            boolean atEnd,
+            List<Displaced> displaced)
+            implements PartitionResponse {
+        public Slice(
+                List<StreamEntry> entries,
+                long next,
+                long nextMillis,
+                long overtaken,
+                boolean atEnd) {
+            this(entries, next, nextMillis, overtaken, atEnd, List.of());
+        }
+    }
+
+    record Unread(StreamLag lag) implements PartitionResponse {}
 
     record Offset(long value) implements PartitionResponse {}
 

@@ -28,7 +28,8 @@ public final class SharedPayloads {
                         slice.next(),
                         slice.nextMillis(),
                         slice.overtaken(),
-                        slice.atEnd())
+                        slice.atEnd(),
+                        slice.displaced())
                 : response;
     }
 

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -48,12 +49,13 @@ final class ReplayBench {
     }
 
     void declare(long bytesMax) {
-        finish(
-                nodes.operator()
-                        .define(
-                                ConnectorKind.STREAM,
-                                "s",
-                                Map.of("filter", "d/#", "partitions", 4, "maxBytes", bytesMax)));
+        declare(Map.of("maxBytes", bytesMax));
+    }
+
+    void declare(Map<String, Object> settings) {
+        Map<String, Object> all = new TreeMap<>(Map.of("filter", "d/#", "partitions", 4));
+        all.putAll(settings);
+        finish(nodes.operator().define(ConnectorKind.STREAM, "s", all));
     }
 
     void delete() {

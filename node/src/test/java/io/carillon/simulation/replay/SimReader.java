@@ -31,12 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** An MQTT 5 client that records the messages it receives. */
 final class SimReader {
     final String id;
     final List<Publish> received = new ArrayList<>();
     boolean acknowledges = true;
+    int packetBytesMax = Integer.MAX_VALUE;
 
     private final ReplayBench bench;
     private final boolean persistent;
@@ -58,7 +60,7 @@ final class SimReader {
                 new ConnectProperties(
                         persistent ? 3_600 : 0,
                         10,
-                        Integer.MAX_VALUE,
+                        packetBytesMax,
                         0,
                         false,
                         true,
@@ -129,6 +131,13 @@ final class SimReader {
             assertEquals(number(each), last.merge(each.message().topic(), number(each), Math::max));
         }
         received.clear();
+    }
+
+    int gaps() {
+        return received.stream()
+                .flatMap(each -> Stream.ofNullable(each.message().properties().find("stream-gap")))
+                .mapToInt(Integer::parseInt)
+                .sum();
     }
 
     static int number(Publish packet) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.metrics.Metric;
-import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -21,6 +21,7 @@ import io.carillon.stream.StreamPage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,11 +186,11 @@ final class StreamReaderTest {
         bench.run(5_000);
         reader.acknowledges = true;
         bench.run(3_000);
-        assertTrue(gaps(reader) > 0);
-        assertEquals(1_000, reader.received.size() + gaps(reader));
+        assertTrue(reader.gaps() > 0);
+        assertEquals(1_000, reader.received.size() + reader.gaps());
         bench.publish("d/silent");
         bench.await(() -> !idle.received.isEmpty());
-        assertEquals(0, gaps(idle));
+        assertEquals(0, idle.gaps());
         Core node = bench.nodes.node(0);
         assertTrue(
                 node.shards().metrics().readersOvertaken.sum()
@@ -206,7 +207,7 @@ final class StreamReaderTest {
         bench.publish("d/a");
         reader.subscribe(ALL, "earliest");
         bench.await(() -> !reader.received.isEmpty());
-        assertEquals(2, gaps(reader));
+        assertEquals(2, reader.gaps());
         reader.expect(2, 3);
     }
 
@@ -250,20 +251,53 @@ final class StreamReaderTest {
         bench.publish(1);
         reader.subscribe(ALL, "earliest");
         bench.await(() -> !reader.received.isEmpty());
-        assertEquals(0, gaps(reader));
+        assertEquals(0, reader.gaps());
     }
 
-    private static int gaps(SimReader client) {
-        return client.received.stream()
-                .flatMap(
-                        each ->
-                                ForwardedProperties.of(each.message().properties())
-                                        .users()
-                                        .pairs()
-                                        .stream())
-                .filter(pair -> pair.name().equals("stream-gap"))
-                .mapToInt(pair -> Integer.parseInt(pair.value()))
-                .sum();
+    @Test
+    void aMessagesTimeAndPositionAreStartingPoints() {
+        bench.properties = bench.properties.plus("stream-time", "0").plus("stream-position", "0");
+        for (int i = 0; i < 9; i++) {
+            bench.publish(1);
+            bench.run(10);
+        }
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> reader.received.size() == 9);
+        MessageProperties fifth = reader.received.get(4).message().properties();
+        reader.expect(0, 9);
+        reader.subscribe("$stream/s/d/+", fifth.find("stream-position"));
+        reader.expect(5, 9);
+        reader.subscribe("$stream/s@" + fifth.find("stream-time") + "/#", null);
+        reader.expect(4, 9);
+        assertEquals(
+                ReasonCode.TOPIC_FILTER_INVALID,
+                reader.subscribe("$stream/s/+/+", fifth.find("stream-position") + ".1"));
+    }
+
+    @Test
+    void aPrefixedTopicMatchesTheFilterAndNeedsItsOwnPermission() {
+        bench.deny("d/0");
+        bench.publish(2);
+        reader.subscribe("$stream/s@earliest@prefixed/d/+", null);
+        bench.await(() -> !reader.received.isEmpty());
+        assertEquals(
+                "$stream/s@earliest@prefixed/d/1",
+                reader.received.getFirst().message().topic().name());
+        reader.expect(1, 2);
+    }
+
+    @Test
+    void topicsWithOnePartitionKeyStayInOrder() {
+        bench.delete();
+        bench.declare(Map.of("partitionKey", 1));
+        bench.publish(50);
+        reader.subscribe(ALL, "earliest");
+        bench.await(() -> reader.received.size() == 50);
+        assertEquals(
+                IntStream.range(0, 50).boxed().toList(),
+                reader.received.stream().map(SimReader::number).toList());
+        reader.subscribe("$stream/s/d/3", "earliest");
+        bench.await(() -> reader.received.size() == 57);
     }
 
     @Test

@@ -161,12 +161,17 @@ public record SimOperator(SimNode node) {
     public CompletableFuture<Void> deleteStream(String name) {
         return call(
                 core ->
-                        core.metadata()
-                                .commit(
-                                        List.of(
-                                                MetadataWrite.delete(
-                                                        ConnectorKind.STREAM.table(), name),
-                                                StreamDeletions.of(name)))
+                        StreamDeletions.of(name, core.shards().features().streams())
+                                .thenCompose(
+                                        deletion ->
+                                                core.metadata()
+                                                        .commit(
+                                                                List.of(
+                                                                        MetadataWrite.delete(
+                                                                                ConnectorKind.STREAM
+                                                                                        .table(),
+                                                                                name),
+                                                                        deletion)))
                                 .thenRun(() -> {}));
     }
 

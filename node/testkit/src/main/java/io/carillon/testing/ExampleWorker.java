@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The work queue workers of the manual, run as users copy them. */
+/** The work queue workers and stream readers of the manual, run as users copy them. */
 public enum ExampleWorker {
     PYTHON("python", "worker.py"),
     JAVASCRIPT("js", "worker.mjs"),
@@ -23,7 +23,11 @@ public enum ExampleWorker {
 
     /** Copies the source from the manual of the module {@code node}, and returns the new file. */
     public Path install(Path nodeModule, Path directory) throws IOException {
-        Path page = nodeModule.resolve("docs/workers.md");
+        return install(nodeModule, "workers.md", directory);
+    }
+
+    public Path install(Path nodeModule, String pageName, Path directory) throws IOException {
+        Path page = nodeModule.resolve("docs").resolve(pageName);
         Matcher block =
                 Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
                         .matcher(Files.readString(page));

@@ -7,8 +7,12 @@ import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.EraseStreamRequest;
 import io.carillon.api.v1.EraseStreamResponse;
+import io.carillon.api.v1.ListStreamReadersRequest;
+import io.carillon.api.v1.ListStreamReadersResponse;
 import io.carillon.api.v1.ListStreamsRequest;
 import io.carillon.api.v1.ListStreamsResponse;
+import io.carillon.api.v1.SeekStreamReaderRequest;
+import io.carillon.api.v1.SeekStreamReaderResponse;
 import io.carillon.api.v1.StreamInfo;
 import io.carillon.api.v1.StreamServiceGrpc;
 import picocli.CommandLine.Command;
@@ -60,6 +64,57 @@ final class StreamCommand extends DefinitionCommand {
                     }
                     ctl.out().show(found, table(found));
                 });
+    }
+
+    @Command(description = "Lists the durable readers of streams with their lag.")
+    void readers(
+            @Mixin WatchOptions watch,
+            @Parameters(paramLabel = "NAME", arity = "0..1", defaultValue = "") String name) {
+        watch.run(
+                ctl,
+                () -> {
+                    ListStreamReadersResponse found =
+                            stub().listStreamReaders(
+                                            ListStreamReadersRequest.newBuilder()
+                                                    .setName(name)
+                                                    .build());
+                    Table table =
+                            new Table("!READER", "!FILTER", ">MESSAGES", ">LAG", ">RETENTION USED");
+                    found.getReadersList()
+                            .forEach(
+                                    each ->
+                                            table.row(
+                                                    each.getReader(),
+                                                    each.getFilter(),
+                                                    each.getLagMessages(),
+                                                    Texts.duration(each.getLag()),
+                                                    each.getRetentionPercent() + "%"));
+                    ctl.out().show(found, table);
+                });
+    }
+
+    @Command(description = "Moves a reader, which then skips or repeats messages.")
+    void seek(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "READER", description = "As listed by stream readers.")
+                    String reader,
+            @Option(
+                            names = "--to",
+                            paramLabel = "OFFSET",
+                            required = true,
+                            description =
+                                    "earliest, latest, a time, a position, or a duration such as -1h.")
+                    String to,
+            @Option(names = "--yes", description = "Don't ask.") boolean yes) {
+        ctl.confirm(yes, "Moving " + reader + " to " + to);
+        SeekStreamReaderResponse done =
+                stub().seekStreamReader(
+                                SeekStreamReaderRequest.newBuilder()
+                                        .setName(name)
+                                        .setReader(reader)
+                                        .setTo(to)
+                                        .build());
+        ctl.out().done(done, "Moved " + reader + " to " + to + ".");
     }
 
     @Command(description = "Permanently deletes the messages that match a topic filter.")

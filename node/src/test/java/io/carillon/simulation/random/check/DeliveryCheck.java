@@ -59,6 +59,10 @@ public final class DeliveryCheck {
     }
 
     public void onlyRequested(Predicate<Published> allowed) {
+        onlyRequested(allowed, QoS.AT_MOST_ONCE);
+    }
+
+    public void onlyRequested(Predicate<Published> allowed, QoS raisedTo) {
         for (Delivery delivery : inbox.all()) {
             Published message = delivery.message;
             if (message.forbidden) {
@@ -68,7 +72,8 @@ public final class DeliveryCheck {
                         "got",
                         message,
                         "from a publisher without permission");
-            } else if (!allowed.test(message) || delivery.qos.compareTo(message.qos) > 0) {
+            } else if (!allowed.test(message)
+                    || delivery.qos.level() > Math.max(message.qos.level(), raisedTo.level())) {
                 findings.report(
                         Check.P3_SUBSCRIPTION, receiver, "got", message, "without a subscription");
             } else if (delivery.at + run.clockErrorMillis + 100

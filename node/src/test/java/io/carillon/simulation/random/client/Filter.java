@@ -14,7 +14,7 @@ public final class Filter {
 
     Filter(String text, QoS qos) {
         this.text = text;
-        this.topics = text.replaceFirst("^\\$(share|stream)/[^/]+/", "");
+        this.topics = text.replaceFirst("^(\\$(share|stream)/[^/]+/)+", "");
         this.qos = qos;
     }
 }

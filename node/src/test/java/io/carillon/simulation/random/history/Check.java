@@ -28,8 +28,10 @@ public enum Check {
     ABANDONED_CONNECT,
     /** A lost worker or a postponed key does not hold up other jobs. */
     JOB_FLOW,
-    /** A stream's reader is notified of each message that retention took from it. */
-    STREAM_GAP(false);
+    /**
+     * A stream's reader is notified of each message that retention took from it, and of no other.
+     */
+    STREAM_GAP;
 
     /** False for a known defect: it is counted, and fails a run only with {@code --strict}. */
     public final boolean enforced;

@@ -43,6 +43,7 @@ public final class Jobs implements Workload {
 
     private final RunContext run;
     private final String filter;
+    private final Source source;
     private final int deliveriesMax;
     private final QueueModel queue;
     private final List<Client> workers = new ArrayList<>();
@@ -61,7 +62,9 @@ public final class Jobs implements Workload {
         this.run = run;
         Settings settings = run.settings;
         String keys = "workQueues.jobs.";
-        filter = settings.set(keys + "filter", Workload.drawFilter(run.plan, "jobs"));
+        filter = Workload.drawFilter(run.plan, "jobs");
+        source = Source.draw(run, "jobs", filter);
+        settings.set(keys + "filter", source.filter());
         sticky =
                 settings.draw(
                                 keys + "strategy",
@@ -92,7 +95,7 @@ public final class Jobs implements Workload {
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
             Client worker =
                     clients.clean("worker" + i)
-                            .subscribe("$share/jobs/" + filter, QoS.AT_LEAST_ONCE);
+                            .subscribe("$share/jobs/" + source.filter(), QoS.AT_LEAST_ONCE);
             worker.options.processingMillis = run.plan.pick(worker + " processing", 0, 20, 200);
             worker.options.mayBeDisconnected = true;
             worker.processor = job -> work(worker, job);
@@ -175,7 +178,9 @@ public final class Jobs implements Workload {
     public void start() {
         run.every(Timeline.SLOT_MILLIS, this::ledSince);
         run.every(7_000, () -> partitions.forEach(this::replayDeadLetters));
-        growth.start();
+        if (!source.isStream()) {
+            growth.start();
+        }
         for (Client worker : workers) {
             run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
             run.every(

@@ -30,6 +30,7 @@ public final class Sink implements Workload {
 
     private final RunContext run;
     private final String filter;
+    private final Source source;
     private final Growth growth;
     private final List<Pump> pumps = new ArrayList<>();
     private final QueueModel queue;
@@ -39,13 +40,15 @@ public final class Sink implements Workload {
 
     public Sink(RunContext run) {
         this.run = run;
-        filter = run.settings.set("sinks.archive.topics", Workload.drawFilter(run.plan, "sink"));
+        filter = Workload.drawFilter(run.plan, "sink");
+        source = Source.draw(run, "archived", filter);
+        run.settings.set("sinks.archive.topics", source.filter());
         run.settings.set("sinks.archive.http.url", "http://127.0.0.1:1/unused");
         int capacity = run.settings.draw("sinks.archive.queue.maxMessages", 10, 40, 100_000);
         boolean slows =
                 run.settings.draw("sinks.archive.whenFull", "slow", "slow", "drop").equals("slow");
         queue =
-                slows
+                slows || source.isStream()
                         ? QueueModel.LOSSLESS
                         : new QueueModel(capacity, Long.MAX_VALUE, false, false);
         int parallel =
@@ -115,7 +118,7 @@ public final class Sink implements Workload {
                     session,
                     List.of(
                             new Subscription(
-                                    TopicFilter.of(filter),
+                                    TopicFilter.of(source.filter()),
                                     new SubscriptionOptions(
                                             QoS.EXACTLY_ONCE,
                                             false,
@@ -155,7 +158,9 @@ public final class Sink implements Workload {
 
     @Override
     public void start() {
-        growth.start();
+        if (!source.isStream()) {
+            growth.start();
+        }
         run.repeat(10_000, () -> downUntil = run.now() + run.world.upTo(8_000));
     }
 

@@ -14,6 +14,7 @@ import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** A stream with readers that follow it, and one that reads its history at the end. */
@@ -25,7 +26,7 @@ public final class Streams implements Workload {
     private final int perTopicMax;
     private final List<Client> readers = new ArrayList<>();
     private final Client follower;
-    private boolean gapReported;
+    private final TreeSet<Long> gapTimes = new TreeSet<>();
 
     public Streams(RunContext run, Clients clients) {
         this.run = run;
@@ -39,12 +40,11 @@ public final class Streams implements Workload {
         follower = read(clients.persistent("follower1"));
         follower.options.version = MqttVersion.V5;
         follower.onMessage =
-                publish ->
-                        gapReported |=
-                                !publish.message()
-                                        .properties()
-                                        .without("stream-gap"::equals)
-                                        .equals(publish.message().properties());
+                publish -> {
+                    if (publish.message().properties().find("stream-gap") != null) {
+                        gapTimes.add(run.now());
+                    }
+                };
         if (run.plan.has(Feature.CLEAN_SESSIONS)) {
             clients.clean("follower2").subscribe("$stream/history@-2s/data/0", QoS.AT_LEAST_ONCE);
         }
@@ -73,7 +73,11 @@ public final class Streams implements Workload {
                             message.matches(filter)
                                     && message.matches(reader.filters.getFirst().topics);
             DeliveryCheck check = new DeliveryCheck(run, findings, reader.id, inbox);
-            check.onlyRequested(matches);
+            check.onlyRequested(
+                    matches, reader.equals(follower) ? QoS.AT_LEAST_ONCE : QoS.AT_MOST_ONCE);
+            if (reader.equals(follower)) {
+                checkNoFalseGap(findings, matches);
+            }
             check.noDuplicates(true);
             check.inOrder(message -> message.transmissions == 1 || !isRetentionDue(message, inbox));
             check.noLoss(
@@ -84,9 +88,12 @@ public final class Streams implements Workload {
                                 }
                                 findings.reach(RareState.LOSS_BY_RETENTION);
                                 if (reader.equals(follower)
-                                        && !gapReported
+                                        && gapTimes.subSet(
+                                                        message.sentAt,
+                                                        passedAt(message, inbox) + 1)
+                                                .isEmpty()
                                         && message.expirySeconds == 0
-                                        && perTopicMax == 0
+                                        && (perTopicMax == 0 || run.plan.featureLevel() >= 4)
                                         && passedAt(message, inbox) < run.now()) {
                                     findings.report(
                                             Check.STREAM_GAP,
@@ -97,6 +104,25 @@ public final class Streams implements Workload {
                                 }
                                 return false;
                             }));
+        }
+    }
+
+    private void checkNoFalseGap(Findings findings, Predicate<Published> matches) {
+        if (!gapTimes.isEmpty()
+                && run.plan.featureLevel() >= 4
+                && run.messages.stream()
+                        .filter(matches)
+                        .allMatch(
+                                each ->
+                                        each.sentAt > gapTimes.first()
+                                                || follower.session().inbox.has(each)
+                                                        && each.transmissions <= 1)) {
+            findings.report(
+                    Check.STREAM_GAP,
+                    follower,
+                    "got a stream-gap at",
+                    gapTimes.first(),
+                    "without a loss");
         }
     }
 

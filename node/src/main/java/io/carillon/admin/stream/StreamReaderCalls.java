@@ -1,0 +1,211 @@
+package io.carillon.admin.stream;
+
+import com.google.protobuf.util.Durations;
+import com.google.rpc.Code;
+import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.between.MoveStreamReader;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.ListStreamReadersRequest;
+import io.carillon.api.v1.ListStreamReadersResponse;
+import io.carillon.api.v1.SeekStreamReaderRequest;
+import io.carillon.api.v1.SeekStreamReaderResponse;
+import io.carillon.config.schema.Types;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.Connectors;
+import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.StreamOffset;
+import io.carillon.mqtt.packet.StreamPosition;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.StreamCursor;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.PartitionLayout;
+import io.carillon.shard.api.PartitionLayouts;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.ReaderLag;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.replay.StreamStart;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lists and moves the durable readers of streams. Calls block. */
+record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOut nodes) {
+    private static final int LISTED_MAX = 1_000;
+
+    static void register(Handlers handlers, Shards shards) {
+        handlers.on(
+                ListStreamReadersRequest.class,
+                request ->
+                        encode(
+                                        shards.metrics().readerLags.values().stream()
+                                                .flatMap(List::stream)
+                                                .filter(
+                                                        each ->
+                                                                request.getName().isEmpty()
+                                                                        || request.getName()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .stream())))
+                                .build());
+        handlers.on(MoveStreamReader.class, request -> move(shards, request));
+    }
+
+    ListStreamReadersResponse list(ListStreamReadersRequest request) throws Refused {
+        if (catalog.isEmpty() || !catalog.allowsConsumers()) {
+            return ListStreamReadersResponse.getDefaultInstance();
+        }
+        NodeFanOut.Said responses = nodes.ask(request).understood();
+        Map<List<String>, ReaderLag> merged = new HashMap<>();
+        responses.answers().values().stream()
+                .flatMap(each -> each.getStreamReaders().getReadersList().stream())
+                .map(
+                        each ->
+                                new ReaderLag(
+                                        each.getReader(),
+                                        each.getStream(),
+                                        each.getFilter(),
+                                        each.getLagMessages(),
+                                        Durations.toMillis(each.getLag()),
+                                        each.getRetentionPercent()))
+                .forEach(
+                        each ->
+                                merged.merge(
+                                        List.of(each.reader(), each.filter()),
+                                        each,
+                                        ReaderLag::plus));
+        return encode(merged.values().stream())
+                .addAllMissingNodes(responses.refusals().keySet())
+                .build();
+    }
+
+    private static ListStreamReadersResponse.Builder encode(Stream<ReaderLag> readers) {
+        ListStreamReadersResponse.Builder all = ListStreamReadersResponse.newBuilder();
+        readers.sorted(ReaderLag.WORST_FIRST)
+                .limit(LISTED_MAX)
+                .forEach(
+                        each ->
+                                all.addReadersBuilder()
+                                        .setReader(each.reader())
+                                        .setStream(each.stream())
+                                        .setFilter(each.filter())
+                                        .setLagMessages(each.messages())
+                                        .setLag(Durations.fromMillis(each.ageMillis()))
+                                        .setRetentionPercent(each.retentionPercent()));
+        return all;
+    }
+
+    SeekStreamReaderResponse seek(
+            StreamSpec stream, SeekStreamReaderRequest request, long nowMillis) throws Refused {
+        MetadataCalls.require(
+                connectors.store().features(), Capability.STREAM_CONSUMERS, "moving a reader");
+        StreamCursor target = target(stream, request.getTo(), nowMillis);
+        MoveStreamReader.Builder move =
+                MoveStreamReader.newBuilder()
+                        .setStream(stream.name())
+                        .setPosition(
+                                new StreamPosition(target.stream(), target.offsets()).toString())
+                        .setSinceMillis(target.sinceMillis());
+        int moved = 0;
+        for (String clientId : sessionsOf(request.getReader())) {
+            moved +=
+                    nodes.askLeader(
+                                    move.setClientId(clientId).build(),
+                                    new Refused(
+                                            Code.UNAVAILABLE,
+                                            "a shard has no leader, so the reader may be partly moved; repeat the call"))
+                            .getStreamReaderMoved()
+                            .getSubscriptions();
+        }
+        if (moved == 0) {
+            throw new Refused(
+                    Code.NOT_FOUND,
+                    "%s is no durable reader of stream %s; see carillonctl stream readers"
+                            .formatted(Types.quote(request.getReader()), stream.name()));
+        }
+        return SeekStreamReaderResponse.newBuilder()
+                .setSubscriptions(moved)
+                .setPosition(move.getPosition())
+                .build();
+    }
+
+    private StreamCursor target(StreamSpec stream, String text, long nowMillis) throws Refused {
+        StreamOffset start;
+        try {
+            start = StreamOffset.parseStart(text, nowMillis);
+        } catch (InvalidTopic e) {
+            throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        if (start.position() != null) {
+            StreamCursor cursor = StreamCursor.startingAt(start);
+            if (!StreamStart.belongs(cursor, stream.id())) {
+                throw new Refused(
+                        Code.INVALID_ARGUMENT,
+                        "the position is not from stream "
+                                + stream.name()
+                                + "; give a time instead");
+            }
+            return cursor;
+        }
+        try {
+            return StreamStart.at(
+                    stream.id(),
+                    start.millis(),
+                    catalog.store()
+                            .resolve(stream.id(), TopicFilter.of("#"), start.millis())
+                            .join(),
+                    nowMillis);
+        } catch (CompletionException e) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        }
+    }
+
+    private List<String> sessionsOf(String reader) {
+        PartitionLayouts layouts = new PartitionLayouts(connectors.store());
+        for (SinkConfig sink : connectors.sinks().configs()) {
+            if (reader.equals(QueueKind.SINK.clientId(sink.name()))) {
+                PartitionLayout layout = layouts.of(reader, sink.parallel());
+                return IntStream.range(0, layout.target())
+                        .mapToObj(i -> SinkSession.clientId(sink.name(), i, layout.base()))
+                        .toList();
+            }
+        }
+        return IntStream.range(0, layouts.of(reader, 1).target())
+                .mapToObj(
+                        i ->
+                                i == 0
+                                        ? reader
+                                        : QueueKind.WORK_QUEUE.addedPartitionId(
+                                                QueueKind.WORK_QUEUE.nameOf(reader), i))
+                .toList();
+    }
+
+    private static SeekStreamReaderResponse move(Shards shards, MoveStreamReader request)
+            throws Refused {
+        StreamPosition position = StreamPosition.parse(request.getPosition());
+        StreamCursor target =
+                new StreamCursor(
+                        position.stream(), request.getSinceMillis(), position.offsets(), 0);
+        String id = request.getClientId();
+        return SeekStreamReaderResponse.newBuilder()
+                .setSubscriptions(
+                        Await.answer(
+                                shards.adminCommit(
+                                        id,
+                                        leader ->
+                                                leader.readers()
+                                                        .seek(id, request.getStream(), target))))
+                .build();
+    }
+}
