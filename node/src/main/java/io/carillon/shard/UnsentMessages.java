@@ -65,10 +65,11 @@ final class UnsentMessages {
             if (seq < 0) {
                 continue;
             }
-            if (client.readers != null
-                    && item.cause() != NotSent.Cause.NOT_AUTHORIZED
-                    && read(seq, lastSeq).message() instanceof Message message) {
-                effects.addToGap(message, 1);
+            if (client.readers != null && item.cause() != NotSent.Cause.NOT_AUTHORIZED) {
+                Message message = read(seq, lastSeq).message();
+                if (message != null) {
+                    effects.addToGap(message, 1);
+                }
             }
             switch (item.cause()) {
                 case NOT_AUTHORIZED -> denied(item, read(seq, lastSeq));
