@@ -21,7 +21,6 @@ public record RouteTemplate(String filter, int idLevel) {
     public static @Nullable RouteTemplate of(String filter, String clientId) {
         if (filter.length() > FILTER_CHARS_MAX
                 || filter.startsWith("$")
-                || clientId.startsWith("$")
                 || !isLiteral(clientId)
                 || !filter.contains(clientId)) {
             return null;

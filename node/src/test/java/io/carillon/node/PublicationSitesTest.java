@@ -32,7 +32,7 @@ final class PublicationSitesTest {
             case SPARKPLUG -> List.of("Router");
             case SYS -> List.of("SysPublisher", "BridgeHostAdapter");
             case DEAD_LETTER_TOPIC -> List.of("DeadLetters");
-            case HANDOVER -> List.of("HoldingQueue", "TransientSubscriber");
+            case HANDOVER -> List.of("HoldingQueue", "GroupMembership");
             // These write to one queue, without the router.
             case IMPORT_QUEUED, RETAINED_REPLAY, DEAD_LETTER_REPLAY -> List.of();
         };
