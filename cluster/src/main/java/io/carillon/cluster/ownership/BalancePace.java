@@ -13,9 +13,17 @@ public final class BalancePace {
     private static final long PAUSE_MILLIS_MAX = 5_000;
     private static final int WARM_UP_PAUSES = 8;
 
+    /** After the loss of a node, the others are busy with its clients, and it may soon be back. */
+    private static final long RECOVERY_MILLIS = 300_000;
+
     private Set<NodeId> known = Set.of();
     private long joinedMillis;
     private long busyMillis;
+
+    /** A count, because an overloaded survivor that is briefly unready replaces no lost node. */
+    private int fullCount;
+
+    private long fullMillis;
 
     /**
      * True if the next transfer may begin. To be called periodically.
@@ -28,13 +36,18 @@ public final class BalancePace {
             joinedMillis = nowMillis;
         }
         known = serving;
+        if (serving.size() >= fullCount || nowMillis - fullMillis >= RECOVERY_MILLIS) {
+            fullCount = serving.size();
+            fullMillis = nowMillis;
+        }
         if (!loaded) {
             busyMillis = nowMillis;
             return false;
         }
         long pause = Math.min(PAUSE_MILLIS_MAX, size * 2 / 3);
         return size < SIZE_MIN
-                || nowMillis - busyMillis >= pause
+                || serving.size() == fullCount
+                        && nowMillis - busyMillis >= pause
                         && nowMillis - joinedMillis >= WARM_UP_PAUSES * pause;
     }
 }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class BalancePaceTest {
     private static final Set<NodeId> NODES = Set.of(new NodeId("a"), new NodeId("b"));
+    private static final Set<NodeId> THREE_NODES =
+            Set.of(new NodeId("a"), new NodeId("b"), new NodeId("c"));
 
     private final BalancePace pace = new BalancePace();
 
@@ -20,6 +22,25 @@ class BalancePaceTest {
         assertFalse(pace.isDue(33_000, NODES, false, 6_000));
         assertFalse(pace.isDue(36_000, NODES, true, 6_000));
         assertTrue(pace.isDue(37_000, NODES, true, 6_000));
+    }
+
+    @Test
+    void largeShardsStayForFiveMinutesAfterTheLossOfANode() {
+        pace.isDue(0, THREE_NODES, true, 6_000);
+        assertFalse(pace.isDue(60_000, NODES, true, 6_000));
+        assertTrue(pace.isDue(60_000, NODES, true, 10));
+        assertFalse(pace.isDue(61_000, Set.of(new NodeId("a")), true, 6_000));
+        assertFalse(pace.isDue(62_000, NODES, true, 6_000));
+        assertFalse(pace.isDue(299_000, NODES, true, 6_000));
+        assertTrue(pace.isDue(300_000, NODES, true, 6_000));
+    }
+
+    @Test
+    void aNodeThatReturnsGetsShardsOnceItIsWarm() {
+        pace.isDue(0, THREE_NODES, true, 6_000);
+        pace.isDue(1_000, NODES, true, 6_000);
+        assertFalse(pace.isDue(10_000, THREE_NODES, true, 6_000));
+        assertTrue(pace.isDue(42_000, THREE_NODES, true, 6_000));
     }
 
     @Test
