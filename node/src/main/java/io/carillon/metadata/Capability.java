@@ -72,6 +72,8 @@ public enum Capability {
     REPLAY_TOKENS(FeatureLevel.V4),
     /** One route stands for all filters that differ only in their client's ID. */
     ROUTE_TEMPLATES(FeatureLevel.V4),
+    /** A SUBACK can wait for another node's retained messages by a request. */
+    RETAINED_FLUSH(FeatureLevel.V4),
     /** Subscriptions store what their client could read, and shared routes announce it. */
     READ_SCOPES(FeatureLevel.V4),
     /** Streams that begin in any shard, and work queues and sinks that gain partitions. */

@@ -162,6 +162,39 @@ class RouteTemplatesTest {
     }
 
     @Test
+    void anOlderRouteConfirmationDoesNotHideARetainedMessage() {
+        start(3, FeatureLevel.LATEST, 2);
+        String topic = idIn(0, "state/");
+        SimNode store = cluster.nodes().get(cluster.leaderOf(0));
+        SimNode from = cluster.nodes().get((store.number() + 1) % 3);
+        SimNode to = cluster.nodes().get((store.number() + 2) % 3);
+        Wire backend = connect(idIn(0, "backend"), from.number(), true);
+        Wire early = connect("early", to.number(), true);
+        Wire late = connect("late", to.number(), true);
+        subscribe(early, topic);
+        SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
+
+        // After a retained message, its node confirms all routes again. That is delayed.
+        publish(backend, topic, true);
+        expect(early, Publish.class);
+        cluster.network().stallLane(from, to, 0, 100);
+        early.send(Subscribe.of(++lastPacketId, "other", options));
+        world.pass(30);
+        cluster.network().stallLane(from, store, 1, 300);
+        backend.send(
+                new Publish(
+                        Message.of(Topic.of(topic), "off".getBytes(UTF_8)),
+                        QoS.AT_LEAST_ONCE,
+                        true,
+                        false,
+                        ++lastPacketId));
+        world.pass(30);
+        subscribe(late, topic);
+
+        assertEquals("off", new String(expect(late, Publish.class).message().payload(), UTF_8));
+    }
+
+    @Test
     void anotherSubscriberOfADevicesFilterOutlastsIt() {
         start(3, FeatureLevel.LATEST);
         enroll(true);
@@ -194,6 +227,10 @@ class RouteTemplatesTest {
     }
 
     private void start(int nodes, int featureLevel) {
+        start(nodes, featureLevel, 0);
+    }
+
+    private void start(int nodes, int featureLevel, int lanes) {
         cluster.initialFeatureLevel(featureLevel);
         for (int i = 0; i < nodes; i++) {
             cluster.add(
@@ -204,6 +241,8 @@ class RouteTemplatesTest {
                             "" + nodes,
                             "cluster.shards",
                             "" + SHARDS,
+                            "cluster.lanes",
+                            "" + lanes,
                             "sys.interval",
                             "off"));
         }

@@ -1,5 +1,7 @@
 package io.carillon.cluster.interest;
 
+import io.carillon.cluster.NodeId;
+
 /**
  * Work that this node began on earlier knowledge. Whoever hears that it knows more may rely on that
  * being done.
@@ -14,4 +16,12 @@ public interface InFlightWork {
      * else later on the loop, in the order of the calls.
      */
     void whenDone(Runnable task);
+
+    /**
+     * The same for a peer's work, in any order. Also runs the task if the peer cannot be asked, or
+     * after that time.
+     */
+    default void whenDoneAt(NodeId peer, long millisMax, Runnable task) {
+        task.run();
+    }
 }

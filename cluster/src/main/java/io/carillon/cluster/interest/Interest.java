@@ -38,6 +38,7 @@ public final class Interest implements AutoCloseable {
     private final RemoteSources remoteSources;
     private final LocalSources localSources;
     private final PageWriter pageWriter;
+    private final PeerWork peerWork;
     private final Set<NodeId> peers = new LinkedHashSet<>();
 
     /** Those whose word counts no more for the next barrier; see {@link #doubt}. */
@@ -95,6 +96,7 @@ public final class Interest implements AutoCloseable {
                         this::touched,
                         localSources::overtaken);
         pageWriter = new PageWriter(here, localSources);
+        peerWork = new PeerWork(here);
         ticksPerReconciliation = settings.reconcileMillis() / settings.tickMillis();
         loop.schedule(settings.tickMillis(), this::tick);
     }
@@ -135,6 +137,7 @@ public final class Interest implements AutoCloseable {
             doubted.remove(peer);
             remoteSources.peerDown(peer);
             localSources.peerDown(peer);
+            peerWork.peerDown(peer);
         }
     }
 
@@ -337,6 +340,7 @@ public final class Interest implements AutoCloseable {
         }
         if (barriers.isGathering()) {
             doubted.forEach(localSources::doubt);
+            doubted.forEach(peerWork::ask);
             doubted.clear();
         }
         localSources.turnEnd();
@@ -348,6 +352,7 @@ public final class Interest implements AutoCloseable {
         barrier.await();
         here.prior().whenDone(barrier::arrived);
         localSources.enlist(barrier);
+        peerWork.enlist(barrier);
     }
 
     private void tick() {

@@ -68,6 +68,12 @@ public final class PeerMessageType {
     /** The request rates of the shards led there; lossy. From feature level 4 on. */
     public static final byte SHARD_LOADS = 23;
 
+    /**
+     * A request that is answered once the node's retained messages are stored. From feature level 4
+     * on.
+     */
+    public static final byte RETAINED_FLUSH = 25;
+
     /** A request: where are these clients connected? From feature level 4 on. */
     public static final byte LOCATE = 26;
 

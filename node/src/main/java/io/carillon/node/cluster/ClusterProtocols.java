@@ -45,6 +45,7 @@ import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.node.cluster.messaging.ConsumerLagProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.DiskProtocol;
+import io.carillon.node.cluster.messaging.RetainedFlushProtocol;
 import io.carillon.node.cluster.messaging.StreamProtocol;
 import io.carillon.peers.route.Routes;
 import java.util.List;
@@ -312,7 +313,7 @@ final class ClusterProtocols {
                                 new Epoch(host.clock().millis(), 1),
                                 sender,
                                 services.pages(),
-                                traffic.retainedInFlight(),
+                                new RetainedFlushProtocol(host, traffic.retainedInFlight()),
                                 InterestSettings.of(bootstrapRecord.secret()),
                                 leasing.lease());
         routing.begin(interest);

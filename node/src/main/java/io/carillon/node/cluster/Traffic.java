@@ -158,13 +158,9 @@ record Traffic(
         }
     }
 
-    /**
-     * The retained messages of all lanes that are not stored yet. Waiters continue on the cluster
-     * loop.
-     */
+    /** The retained messages of all lanes that are not stored yet. Waiters continue on any lane. */
     InFlightWork retainedInFlight() {
-        return task ->
-                control().dispatcher().retainedInFlight().whenDone(() -> control().run(task));
+        return control().dispatcher().retainedInFlight();
     }
 
     /** See {@link ClusterSessions#doubt}. */
