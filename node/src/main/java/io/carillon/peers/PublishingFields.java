@@ -183,7 +183,7 @@ final class PublishingFields {
     private static int bits(Publication.Source source) {
         return switch (source) {
             case PUBLISHER -> 0;
-            case BROKER -> FROM_BROKER;
+            case BROKER, WILL -> FROM_BROKER;
             case RETURNED -> FROM_MEMBER;
             case HANDOVER -> FROM_BROKER | FROM_MEMBER;
         };

@@ -249,7 +249,7 @@ final class PublishIntake {
                 (seen || mayBeRepeat(publication, sequence))
                         && rejections.contains(sequence, Rejections.unstored(via));
         if (seen && !unstored) {
-            if (publication.source() == Source.BROKER && shard.journal().takesMore()) {
+            if (publication.source().isBroker() && shard.journal().takesMore()) {
                 // Its retries can outlast the row.
                 shard.queues().add(deduplication.takes(sequence, via));
                 shard.journal().seal();

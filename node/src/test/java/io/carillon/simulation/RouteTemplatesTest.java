@@ -23,6 +23,7 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.shard.Shards;
 import io.carillon.simulation.matrix.Wire;
 import io.carillon.simulation.world.SimCluster;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,7 +193,28 @@ class RouteTemplatesTest {
         world.pass(30);
         subscribe(late, topic);
 
-        assertEquals("off", new String(expect(late, Publish.class).message().payload(), UTF_8));
+        assertEquals("off", payload(late));
+    }
+
+    @Test
+    void aBusyLaneDoesNotPutAWillBehindTheNextConnectionsStatus() {
+        start(3, FeatureLevel.LATEST, 2);
+        String topic = idIn(0, "status/");
+        SimNode leader = cluster.nodes().get(cluster.leaderOf(0));
+        int home = (leader.number() + 1) % 3;
+        Wire watcher = connect("watcher", home, true);
+        subscribe(watcher, topic);
+        Message offline = Message.of(Topic.of(topic), "off".getBytes(UTF_8));
+        connect(idIn(0), home, true, new Will(offline, QoS.AT_LEAST_ONCE, true, 0, -1));
+
+        leader.stallLane(2, 300);
+        publish(connect(idIn(0), home, true), topic, true);
+        world.pass(500);
+        Wire late = connect("late", home, true);
+        subscribe(late, topic);
+
+        assertEquals("on", payload(late));
+        assertEquals(List.of("off", "on"), List.of(payload(watcher), payload(watcher)));
     }
 
     @Test
@@ -288,7 +311,15 @@ class RouteTemplatesTest {
         return device;
     }
 
+    private String payload(Wire wire) {
+        return new String(expect(wire, Publish.class).message().payload(), UTF_8);
+    }
+
     private Wire connect(String id, int node, boolean clean) {
+        return connect(id, node, clean, null);
+    }
+
+    private Wire connect(String id, int node, boolean clean, @Nullable Will will) {
         Wire wire = new Wire(cluster.nodes().get(node), MqttVersion.V5, false);
         wire.send(
                 new Connect(
@@ -296,7 +327,7 @@ class RouteTemplatesTest {
                         id,
                         true,
                         0,
-                        null,
+                        will,
                         null,
                         null,
                         ConnectProperties.expiringAfter(clean ? 0 : 3_600)));

@@ -40,13 +40,17 @@ public final class LaneDelivery implements ShardDelivery {
 
     /**
      * What the broker publishes or numbers itself uses one lane: a shard's outbox has many authors,
-     * and its numbers must arrive in order.
+     * and its numbers must arrive in order. A will has a sequence of its own, and takes its
+     * client's lane, ahead of the next CONNACK.
      */
     private PublishDispatcher laneOf(Publication publication) {
         String publisher = publication.publisherId();
         PublishSequence sequence = publication.sequence();
         boolean numberedByBroker =
-                sequence != null && sequence.session() < 0 && publication.attachment() == 0;
+                sequence != null
+                        && sequence.session() < 0
+                        && publication.attachment() == 0
+                        && publication.source() != Publication.Source.WILL;
         return lanes.size() == 1 || publisher == null || numberedByBroker
                 ? lanes.getLast()
                 : ofShard(shards.number(publisher));

@@ -39,12 +39,21 @@ public record Publication(
     public enum Source {
         /** Its publisher, which gets the rejection. */
         PUBLISHER,
-        /** The broker: a will, a due delayed message or an event. It may use a queue's reserve. */
+        /** The broker: a due delayed message or an event. It may use a queue's reserve. */
         BROKER,
+        /**
+         * The same for a will, which stays in order with its client's messages. Other nodes get it
+         * as {@link #BROKER}.
+         */
+        WILL,
         /** A shared group's holding queue. A member accepts it only with room to spare. */
         HANDOVER,
         /** No one: its member has left, and it goes to the group's holding queue. */
-        RETURNED
+        RETURNED;
+
+        public boolean isBroker() {
+            return this == BROKER || this == WILL;
+        }
     }
 
     public Publication(
@@ -171,6 +180,6 @@ public record Publication(
      * as a new one, so its rejection must stand.
      */
     public boolean keepsItsNumber() {
-        return sequence != null && (source == Source.BROKER || sequence.session() > 0);
+        return sequence != null && (source.isBroker() || sequence.session() > 0);
     }
 }

@@ -115,7 +115,7 @@ final class Placement {
     /** The broker's own messages wait at the tail of a full queue, where they delay no others. */
     private boolean mayUseReserve(Publication publication, DurableSubscriber queue) {
         Outbox outbox = queue.session().outbox();
-        return publication.source() == Publication.Source.BROKER
+        return publication.source().isBroker()
                 && outbox.size().bytes()
                                 - outbox.limits().bytesMax()
                                 - (outbox.limits().overflow().borrows()
@@ -244,7 +244,7 @@ final class Placement {
                 rejectedBy(queue, Reason.SINK_FULL);
             } else if (place(publication, target, queue, placed)
                     && target.qos().acknowledged()
-                    && publication.source() != Publication.Source.BROKER
+                    && !publication.source().isBroker()
                     && shard.loans().isCrowded(queue)
                     && !isDenied(publication, queue)) {
                 slowDown(queue);

@@ -52,7 +52,7 @@ final class StreamBudget implements BudgetMonitor.History {
             long room = spec.bytesMax() - size(stream);
             // A rejected will or event would delay the unrelated ones behind it.
             long reserve =
-                    publication.source() == Publication.Source.BROKER
+                    publication.source().isBroker()
                             ? shard.settings().features().reserveBytes()
                             : 0;
             // An empty stream takes a message of any size, or it would reject that one forever.

@@ -131,7 +131,7 @@ public final class Wills {
                 shard.settings().needsPrincipal(will.message().topic(), will.retain())
                         ? row.principal()
                         : null,
-                Publication.Source.BROKER);
+                Publication.Source.WILL);
     }
 
     private Receipt receipt(SessionRow row, SharedSelection selection) {
