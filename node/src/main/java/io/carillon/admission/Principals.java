@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Principals {
     private static final String FACT = Grant.RESERVED_PREFIX;
     private static final String PASSWORD = FACT + "p";
+    private static final String AUTHENTICATED_WITHOUT_NAME = FACT + "n";
 
     /**
      * The plain groups include the stored user's; only {@link #CLAIMED_GROUP} ones are permanent.
@@ -135,6 +136,9 @@ public final class Principals {
                 facts.add(EXTERNAL_ORDERS_FILE);
             }
         }
+        if (client.userName() == null && client.proof().isFromSource()) {
+            facts.add(AUTHENTICATED_WITHOUT_NAME);
+        }
         if (client.proof().isPassword() && access.accounts().hasPassword(client)) {
             facts.add(PASSWORD);
         }
@@ -191,7 +195,9 @@ public final class Principals {
                 NO_ADDRESS,
                 listener,
                 new Grant(groups, null, readable, null, attributes),
-                new PastLogin(principal.userName() == null, facts.contains(PASSWORD)),
+                new PastLogin(
+                        principal.userName() == null && !facts.contains(AUTHENTICATED_WITHOUT_NAME),
+                        facts.contains(PASSWORD)),
                 Account.NONE,
                 facts.contains(Principal.EXTERNAL)
                         ? new PastDecisions(

@@ -23,7 +23,14 @@ public record AuthenticatorChain(List<CredentialCheck> checks, Authenticator oth
 
     private void ask(int next, Login login, Consumer<AuthResult.Final> answer) {
         if (next == checks.size()) {
-            otherwise.authenticate(login, answer);
+            otherwise.authenticate(
+                    login,
+                    verdict -> {
+                        if (verdict instanceof AuthResult.Refused) {
+                            checks.forEach(each -> each.rejectedAsUnknown(login));
+                        }
+                        answer.accept(verdict);
+                    });
             return;
         }
         checks.get(next)

@@ -17,4 +17,7 @@ public interface CredentialCheck {
      * of the chain decides.
      */
     void check(Login login, Consumer<Optional<AuthResult.Final>> answer);
+
+    /** Called when a client is rejected because no check of the chain had an opinion. */
+    default void rejectedAsUnknown(Login login) {}
 }

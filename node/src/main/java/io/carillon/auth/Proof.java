@@ -50,6 +50,11 @@ public interface Proof {
         return false;
     }
 
+    /** Whether one of the authSources accepted the login, which need not name a user. */
+    default boolean isFromSource() {
+        return false;
+    }
+
     /** Whether it depends on a password of the user. */
     default boolean isPassword() {
         return false;

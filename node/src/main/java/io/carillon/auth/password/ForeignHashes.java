@@ -24,7 +24,7 @@ public final class ForeignHashes {
     private ForeignHashes() {}
 
     /** May take seconds of CPU. Throws if the hash does not have that layout. */
-    public static boolean matches(HashLayout layout, String hash, String salt, byte[] password)
+    public static boolean matches(HashLayout layout, String hash, byte[] salt, byte[] password)
             throws PasswordFileException {
         String digest = layout.algorithm().digest;
         return switch (layout.algorithm()) {
@@ -37,12 +37,7 @@ public final class ForeignHashes {
                     MessageDigest.isEqual(
                             decode(hash), Digests.digest(digest, salted(layout, salt, password)));
             case PBKDF2_SHA1, PBKDF2_SHA256, PBKDF2_SHA512 ->
-                    matchesPbkdf2(
-                            digest,
-                            password,
-                            salt.getBytes(UTF_8),
-                            layout.iterations(),
-                            decode(hash));
+                    matchesPbkdf2(digest, password, salt, layout.iterations(), decode(hash));
         };
     }
 
@@ -76,12 +71,12 @@ public final class ForeignHashes {
         return MessageDigest.isEqual(Arrays.copyOf(block, length), Arrays.copyOf(hash, length));
     }
 
-    private static byte[] salted(HashLayout layout, String salt, byte[] password) {
-        byte[] bytes = salt.getBytes(UTF_8);
-        ByteBuffer both = ByteBuffer.allocate(bytes.length + password.length);
+    private static byte[] salted(HashLayout layout, byte[] salt, byte[] password) {
+
+        ByteBuffer both = ByteBuffer.allocate(salt.length + password.length);
         return switch (layout.saltPosition()) {
-            case PREFIX -> both.put(bytes).put(password).array();
-            case SUFFIX -> both.put(password).put(bytes).array();
+            case PREFIX -> both.put(salt).put(password).array();
+            case SUFFIX -> both.put(password).put(salt).array();
             case NONE -> password;
         };
     }

@@ -24,10 +24,13 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -42,8 +45,14 @@ final class Database implements AutoCloseable {
     private final HikariDataSource pool;
     private final int timeoutSeconds;
 
-    /** NULL values are absent. */
-    record Rows(List<String> columns, List<Map<String, String>> values) {}
+    /** NULL values are absent. Those of the {@code binary} (bytea) columns are in hexadecimal. */
+    record Rows(List<String> columns, Set<String> binary, List<Map<String, String>> values) {
+        /** A column of the first row; empty for NULL. */
+        byte[] bytes(String column) {
+            String value = values.getFirst().getOrDefault(column, "");
+            return binary.contains(column) ? HexFormat.of().parseHex(value) : value.getBytes(UTF_8);
+        }
+    }
 
     /** Connects in the background, so that a node starts while the database is down. */
     Database(SourceConfig source, PostgresSourceConfig config) throws AuthException {
@@ -154,17 +163,22 @@ final class Database implements AutoCloseable {
     private static Rows read(ResultSet result) throws SQLException {
         List<String> columns = names(result.getMetaData());
         List<Map<String, String>> rows = new ArrayList<>();
+        Set<String> binary = new HashSet<>();
         while (result.next()) {
             Map<String, String> row = new HashMap<>();
             for (int i = 0; i < columns.size(); i++) {
                 String value = result.getString(i + 1);
+                if (value != null && result.getMetaData().getColumnType(i + 1) == Types.BINARY) {
+                    binary.add(columns.get(i));
+                    value = HexFormat.of().formatHex(result.getBytes(i + 1));
+                }
                 if (value != null) {
                     row.put(columns.get(i), value);
                 }
             }
             rows.add(row);
         }
-        return new Rows(columns, rows);
+        return new Rows(columns, binary, rows);
     }
 
     private static List<String> names(ResultSetMetaData columns) throws SQLException {

@@ -14,10 +14,12 @@ import io.carillon.auth.source.LoginAnswer.Result;
 import io.carillon.auth.source.RequestValues;
 import io.carillon.auth.source.UnsendableValue;
 import io.carillon.config.auth.ClientTemplate;
+import io.carillon.config.auth.HashLayout;
 import io.carillon.config.auth.PostgresSourceConfig;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.topic.TopicSets;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -65,11 +67,11 @@ public final class PostgresBackend extends BlockingBackend {
             return LoginAnswer.of(Result.IGNORE, "no row");
         }
         Map<String, String> row = rows.values().getFirst();
-        String hash = row.get(hashColumn);
+        String hash = storedHash(rows, hashColumn);
         Optional<String> mismatch =
                 hash == null
                         ? Optional.of(hashColumn + " is NULL")
-                        : verify(hash, row.getOrDefault("salt", ""), values.password());
+                        : verify(hash, rows.bytes("salt"), values.password());
         if (mismatch.isPresent()) {
             return LoginAnswer.of(Result.DENY, mismatch.get());
         }
@@ -80,8 +82,19 @@ public final class PostgresBackend extends BlockingBackend {
                 : answer;
     }
 
+    /** A bytea column holds a raw digest, or text such as a bcrypt hash. */
+    private @Nullable String storedHash(Database.Rows rows, String column) {
+        String value = rows.values().getFirst().get(column);
+        HashLayout.Algorithm algorithm = config.hash().algorithm();
+        boolean isText =
+                algorithm == HashLayout.Algorithm.AUTO || algorithm == HashLayout.Algorithm.PLAIN;
+        return value != null && isText
+                ? new String(rows.bytes(column), StandardCharsets.UTF_8)
+                : value;
+    }
+
     /** Why the password does not match; empty if it does. */
-    private Optional<String> verify(String hash, String salt, byte[] password) {
+    private Optional<String> verify(String hash, byte[] salt, byte[] password) {
         CompletableFuture<Optional<String>> result = new CompletableFuture<>();
         hashing.run(
                 () -> result.complete(mismatch(hash, salt, password)),
@@ -92,7 +105,7 @@ public final class PostgresBackend extends BlockingBackend {
         return result.join();
     }
 
-    private Optional<String> mismatch(String hash, String salt, byte[] password) {
+    private Optional<String> mismatch(String hash, byte[] salt, byte[] password) {
         try {
             return ForeignHashes.matches(config.hash(), hash, salt, password)
                     ? Optional.empty()

@@ -24,8 +24,21 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class ClientDecisions implements ExternalRules {
-    /** A subscription with the answers that decide its deliveries. */
-    public record Subscribed(TopicFilter filter, QoS qos, Inquiry answers) {}
+    /**
+     * A subscription with the answers that decide its deliveries.
+     *
+     * @param births for Sparkplug certificates, the answers about their original topics
+     */
+    public record Subscribed(
+            TopicFilter filter, QoS qos, Inquiry answers, @Nullable Subscribed births) {
+        /** Null if none of its answers is about the topic. */
+        private @Nullable Inquiry answersAbout(String topic) {
+            if (TopicSets.matches(filter.pattern(), topic)) {
+                return answers;
+            }
+            return births == null ? null : births.answersAbout(topic);
+        }
+    }
 
     /** The answer of a source by its position; null if it has not been asked. */
     interface Answers {
@@ -87,6 +100,9 @@ public final class ClientDecisions implements ExternalRules {
         if (held != null) {
             return evaluate(client, operation, file, held.answers()::answer);
         }
+        if (operation instanceof Operation.Subscribe && isBirthOfCertificate(operation.pattern())) {
+            return receive(client, operation, file);
+        }
         Inquiry current = pinned;
         return evaluate(
                 client,
@@ -96,6 +112,13 @@ public final class ClientDecisions implements ExternalRules {
                         ? current::answer
                         : source ->
                                 chain.sources().get(source).cachedRules(values(client, operation)));
+    }
+
+    /** Delivering a certificate needs the permission to subscribe to its original topic. */
+    private boolean isBirthOfCertificate(String topic) {
+        return subscriptions.values().stream()
+                .map(Subscribed::births)
+                .anyMatch(births -> births != null && births.answersAbout(topic) != null);
     }
 
     /** No source is asked about a delivery: the answers about the matching subscriptions decide. */
@@ -113,8 +136,9 @@ public final class ClientDecisions implements ExternalRules {
             if (best != null && best.allowed()) {
                 break;
             }
-            if (TopicSets.matches(each.filter().pattern(), topic)) {
-                AccessDecision next = evaluate(client, operation, file, each.answers()::answer);
+            Inquiry answers = each.answersAbout(topic);
+            if (answers != null) {
+                AccessDecision next = evaluate(client, operation, file, answers::answer);
                 if (best != null || (next != null && next.allowed())) {
                     best = next;
                 }

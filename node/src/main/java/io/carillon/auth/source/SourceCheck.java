@@ -67,11 +67,7 @@ public final class SourceCheck implements CredentialCheck {
             result.accept(verdict(login, known));
             return;
         }
-        LoginAttempt attempt =
-                LoginAttempt.of(
-                        login,
-                        Objects.requireNonNullElse(verifiedName(login), login.clientId()),
-                        login.password());
+        LoginAttempt attempt = attempt(login);
         AuthResult.Refused limited = failures.refusal(attempt);
         if (limited != null) {
             result.accept(Optional.of(limited));
@@ -98,6 +94,21 @@ public final class SourceCheck implements CredentialCheck {
                                     }
                                     result.accept(verdict);
                                 });
+    }
+
+    /** Many services answer a wrong password with a status that means no opinion. */
+    @Override
+    public void rejectedAsUnknown(Login login) {
+        if (login.password() != null) {
+            failures.add(attempt(login));
+        }
+    }
+
+    private LoginAttempt attempt(Login login) {
+        return LoginAttempt.of(
+                login,
+                Objects.requireNonNullElse(verifiedName(login), login.clientId()),
+                login.password());
     }
 
     private boolean hasExpired(LoginAnswer answer) {

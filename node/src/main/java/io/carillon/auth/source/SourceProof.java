@@ -11,4 +11,9 @@ record SourceProof(SourceConfig source, @Nullable SourceRules rules) implements 
     public @Nullable String whyWithdrawn() {
         return null;
     }
+
+    @Override
+    public boolean isFromSource() {
+        return true;
+    }
 }

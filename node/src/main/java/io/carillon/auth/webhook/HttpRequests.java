@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 final class HttpRequests {
     private static final Pattern HEADER_VALUE = Pattern.compile("([!-~]([ -~]*[!-~])?)?");
 
+    private static final Pattern EMPTY_SEGMENT = Pattern.compile("/(?=/|$)");
+
     private HttpRequests() {}
 
     /** May block on DNS. */
@@ -56,6 +58,10 @@ final class HttpRequests {
         if (path.contains("/./") || path.contains("/../")) {
             throw new UnsendableValue("a value would put . or .. into the URL's path");
         }
+        if (emptySegments(url) > emptySegments(URI.create(template.url().render(_ -> "x")))) {
+            throw new UnsendableValue(
+                    "a missing value would leave a segment of the URL's path empty");
+        }
         if (url.getHost() != null) {
             return url;
         }
@@ -65,6 +71,11 @@ final class HttpRequests {
                 text.replaceFirst(
                         Pattern.quote(template.host()),
                         address.contains(":") ? "[" + address + "]" : address));
+    }
+
+    /** Servers ignore them, so /users/NAME would become the list of users. */
+    private static long emptySegments(URI url) {
+        return EMPTY_SEGMENT.matcher(url.getRawPath()).results().count();
     }
 
     private static String inUrl(String value) {

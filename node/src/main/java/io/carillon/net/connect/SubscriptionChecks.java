@@ -7,11 +7,13 @@ import io.carillon.auth.source.ClientDecisions.Subscribed;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.shard.api.Attached;
+import io.carillon.topic.TopicSets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,9 +63,27 @@ record SubscriptionChecks(
             return CompletableFuture.failedFuture(new CancellationException());
         }
         TopicFilter topics = topicsOf(filter);
+        String births = birthsOf(topics);
+        return births == null
+                ? inquire(topics, qos, null)
+                : inquire(TopicFilter.of(births), QoS.AT_MOST_ONCE, null)
+                        .thenCompose(originals -> inquire(topics, qos, originals));
+    }
+
+    private CompletableFuture<Subscribed> inquire(
+            TopicFilter topics, QoS qos, @Nullable Subscribed births) {
         return decisions
                 .inquire(client, who -> broker.access().whySubscribe(who, topics, qos))
-                .thenApply(answers -> new Subscribed(topics, qos, answers));
+                .thenApply(answers -> new Subscribed(topics, qos, answers, births));
+    }
+
+    /**
+     * The filter for the originals of the Sparkplug certificates that a filter matches, or null.
+     */
+    private static @Nullable String birthsOf(TopicFilter filter) {
+        String prefix = SparkplugTopics.CERTIFICATES;
+        String certificates = TopicSets.intersection(filter.pattern(), prefix + "spBv1.0/#");
+        return certificates == null ? null : certificates.substring(prefix.length());
     }
 
     /** Sources know nothing of streams, so they are asked about the topics that one replays. */

@@ -46,7 +46,9 @@ final class HttpSourceTest extends AccessFixture {
                 Stream.concat(Stream.of("timeout=1m"), Stream.of(keys))
                         .map(
                                 key ->
-                                        "authSources.old."
+                                        (key.matches("(auth|mqtt|delayed)\\..*")
+                                                        ? ""
+                                                        : "authSources.old.")
                                                 + key.replace(
                                                         "URL",
                                                         "http://127.0.0.1:"
@@ -101,6 +103,65 @@ final class HttpSourceTest extends AccessFixture {
         ctl.expect(1, "not a JSON object", "auth-source", "test");
         service = _ -> "204 ";
         assertFalse(login("bob", "pw").isError());
+    }
+
+    @Test
+    void guessesAreRateLimitedIfNoMethodHasAnOpinion() throws Exception {
+        startWith(
+                "auth.order=old",
+                "auth.passwords.failuresMax=1",
+                "http.login.url=URL/?u=${username}&p=${password}");
+        service = _ -> "401 ";
+        String secret = device("stored");
+        assertFalse(login("stored", secret).isError());
+        assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("ann", "first"));
+        assertEquals(ReasonCode.CONNECTION_RATE_EXCEEDED, login("ann", "second"));
+    }
+
+    @Test
+    void aMissingValueDoesNotSelectAnotherResource() throws Exception {
+        startWith(
+                "http.login.url=URL/users/${username}",
+                "http.acl.url=URL/${attr.tenant}/acl/${topic}/");
+        assertTrue(login(null, null).isError());
+        try (UserClient ann = connect("ann", "pw")) {
+            assertFalse(ann.publishes("a"));
+        }
+        assertEquals(List.of("/users/ann "), requests);
+        service = _ -> "200 {'result':'allow','client_attrs':{'tenant':'acme'}}";
+        try (UserClient bob = connect("bob", "pw")) {
+            assertTrue(bob.publishes("/a//b/"));
+        }
+    }
+
+    @Test
+    void aLoginWithoutUserNameKeepsItsDelayedMessages() throws Exception {
+        startWith("delayed.enabled=true", "http.login.url=URL/${clientid}");
+        ok("PATCH access", "{'denyAnonymous':true}");
+        try (UserClient device = connect("unverified", "pw")) {
+            assertTrue(device.subscribes("a") && device.publishes("$delayed/1/a"));
+            assertEquals("a", device.nextTopic());
+        }
+    }
+
+    @Test
+    void aSparkplugCertificateNeedsThePermissionForItsBirth() throws Exception {
+        startWith(
+                "mqtt.sparkplugAware=true",
+                "http.login.url=URL/${username}",
+                "http.acl.url=URL/${action}/${topic}");
+        service = request -> request.startsWith("/subscribe/spBv1.0%2Fsecret") ? "403 " : "204 ";
+        String certificates = "$sparkplug/certificates/spBv1.0/";
+        try (UserClient edge = connect("edge", "pw");
+                UserClient host = connect("host", "pw")) {
+            assertTrue(
+                    host.subscribes(certificates + "secret/#")
+                            && host.subscribes(certificates + "plant/#"));
+            assertTrue(
+                    edge.publishes("spBv1.0/secret/NBIRTH/1")
+                            && edge.publishes("spBv1.0/plant/NBIRTH/1"));
+            assertEquals(certificates + "plant/NBIRTH/1", host.nextTopic());
+        }
     }
 
     @Test

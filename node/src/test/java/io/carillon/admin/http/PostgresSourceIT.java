@@ -65,6 +65,10 @@ final class PostgresSourceIT extends AccessFixture {
                 command("ok", "auth-source invalidate");
                 assertFalse(ann.publishes("t/acme/1"));
             }
+            postgres.sql(
+                    "ALTER TABLE users ALTER salt TYPE bytea USING decode('00ff', 'hex'), ALTER password_hash TYPE bytea USING sha256('new' || decode('00ff', 'hex'))");
+            await().atMost(Duration.ofMinutes(1)).until(() -> !login(ANN, "new").isError());
+            assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login(ANN, "pw"));
         }
     }
 }

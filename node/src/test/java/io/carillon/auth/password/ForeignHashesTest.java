@@ -24,7 +24,9 @@ final class ForeignHashesTest {
             HashLayout.Algorithm algorithm, HashLayout.SaltPosition position, String hash)
             throws PasswordFileException {
         HashLayout layout = new HashLayout(algorithm, position, 3, true);
-        assertTrue(ForeignHashes.matches(layout, hash, "salt", "pw".getBytes(UTF_8)));
-        assertFalse(ForeignHashes.matches(layout, hash, "salt", "pW".getBytes(UTF_8)));
+        assertTrue(
+                ForeignHashes.matches(layout, hash, "salt".getBytes(UTF_8), "pw".getBytes(UTF_8)));
+        assertFalse(
+                ForeignHashes.matches(layout, hash, "salt".getBytes(UTF_8), "pW".getBytes(UTF_8)));
     }
 }

@@ -40,6 +40,11 @@ final class JsonExport {
             plan.settings().put("auth.allowAnonymous", false);
         }
         addRules(Json.objects(export, "acl_mnesia"), plan);
+        plan.findings()
+                .leftOut(
+                        "auth source",
+                        "emqx_auth_http, emqx_auth_pgsql",
+                        "plugins are not in the export; if you use one, configure authSources");
         for (JsonObject ban : Json.objects(export, "blacklist")) {
             JsonObject who = Json.object(ban, "who");
             for (String kind : who.keySet()) {
