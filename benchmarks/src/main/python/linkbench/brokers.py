@@ -24,7 +24,7 @@ def running(command, log, ready_text):
                 if process.poll() is not None or time.monotonic() > deadline:
                     raise ChildProcessError(f"{command[0]} did not start; see {log}")
                 time.sleep(0.2)
-            yield
+            yield process
         finally:
             process.terminate()
 

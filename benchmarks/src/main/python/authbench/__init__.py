@@ -1,0 +1,1 @@
+"""The cost of an HTTP authentication source."""
