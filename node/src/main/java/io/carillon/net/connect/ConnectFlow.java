@@ -67,6 +67,9 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     /** A DISCONNECT that follows CONNECT later than this is from a client that gave up waiting. */
     private static final long PIPELINED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private static final long TAKEOVER_DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final long TAKEOVER_POLL_MILLIS = 10;
+
     private final ClientConnection connection;
     private final Broker broker;
     private final OpenConnections open;
@@ -195,6 +198,16 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             return;
         }
         switch (result) {
+            case Accepted yes when delaysTakeover(yes.identity()) -> {
+                var _ =
+                        connection
+                                .deliveryLoop()
+                                .loop()
+                                .schedule(
+                                        () -> judged(agreed, result),
+                                        TAKEOVER_POLL_MILLIS,
+                                        TimeUnit.MILLISECONDS);
+            }
             case Accepted yes when connection.listener().compatibility().userNameAsClientId() ->
                     attachAsUser(agreed, yes);
             case Accepted yes -> attach(agreed, yes);
@@ -212,6 +225,18 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             // [MQTT-3.1.4-2] [MQTT-4.12.0-4]
             case Refused(ReasonCode reason, String cause) -> connection.close(reason, cause);
         }
+    }
+
+    /**
+     * A client that connects for each message would discard the one that still awaits
+     * authorization.
+     */
+    private boolean delaysTakeover(Identity identity) {
+        ConnectedStage previous =
+                identity.external() == null ? null : open.client(identity.clientId());
+        return previous != null
+                && previous.awaitsAuthorization()
+                && nowNanos() - connectNanos < TAKEOVER_DELAY_NANOS_MAX;
     }
 
     /** Uses the authenticated name, which a certificate or token may set apart from CONNECT's. */

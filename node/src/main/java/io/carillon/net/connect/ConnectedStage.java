@@ -538,6 +538,11 @@ public final class ConnectedStage implements Stage {
         return sinceMillis;
     }
 
+    @AnyThread
+    boolean awaitsAuthorization() {
+        return connection.awaitsAuthorization();
+    }
+
     /** False for a part of the broker itself, and for who goes on by another channel. */
     @AnyThread
     boolean isNewcomer() {

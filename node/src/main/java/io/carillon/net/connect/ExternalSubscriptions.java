@@ -41,7 +41,8 @@ final class ExternalSubscriptions extends Timeouts.Entry {
     /** The answers for removed subscriptions, whose messages may still be queued. */
     private static final int REMOVED_MAX = 32;
 
-    private record Unanswered(int packetId, List<String> filters) {}
+    /** {@code previousQos} has the existing subscriptions whose QoS it would change. */
+    private record Unanswered(int packetId, List<String> filters, Map<String, QoS> previousQos) {}
 
     private final ClientConnection connection;
     private final Broker broker;
@@ -113,11 +114,14 @@ final class ExternalSubscriptions extends Timeouts.Entry {
         if (answers.values().stream().anyMatch(each -> each.answers().isStale())) {
             return; // the packet asks again
         }
+        Map<String, QoS> previousQos = new HashMap<>();
         answers.forEach(
                 (filter, answer) -> {
-                    boolean isNew = decisions.subscriptions().put(filter, answer) == null;
-                    if (removed.remove(filter) || isNew) {
+                    Subscribed previous = decisions.subscriptions().put(filter, answer);
+                    if (removed.remove(filter) || previous == null) {
                         unconfirmed.add(filter);
+                    } else if (previous.qos() != answer.qos()) {
+                        previousQos.put(filter, previous.qos());
                     }
                 });
         unanswered.add(
@@ -126,7 +130,8 @@ final class ExternalSubscriptions extends Timeouts.Entry {
                         packet.requests().stream()
                                 .map(each -> checks().filter(each.filter()))
                                 .map(each -> each == null ? "" : each.text())
-                                .toList()));
+                                .toList(),
+                        previousQos));
         answered = true;
         session.permissionsChanged();
     }
@@ -143,8 +148,12 @@ final class ExternalSubscriptions extends Timeouts.Entry {
         }
         unanswered.remove(request);
         for (int i = 0; i < Math.min(request.filters().size(), answer.reasons().size()); i++) {
+            String filter = request.filters().get(i);
+            QoS qos = request.previousQos().get(filter);
             if (!answer.reasons().get(i).isError()) {
-                unconfirmed.remove(request.filters().get(i));
+                unconfirmed.remove(filter);
+            } else if (qos != null) {
+                askAgainAt(filter, qos);
             }
         }
         for (String filter : request.filters()) {
@@ -154,6 +163,18 @@ final class ExternalSubscriptions extends Timeouts.Entry {
                 decisions.subscriptions().remove(filter);
             }
         }
+    }
+
+    /** A refused SUBSCRIBE leaves the existing subscription, whose answers it has replaced. */
+    private void askAgainAt(String filter, QoS qos) {
+        decisions
+                .subscriptions()
+                .computeIfPresent(
+                        filter,
+                        (_, held) ->
+                                new Subscribed(held.filter(), qos, held.answers(), held.births()));
+        outdated = true;
+        connection.deliveryLoop().post(this::review);
     }
 
     void unsubscribed(Unsubscribe packet) {

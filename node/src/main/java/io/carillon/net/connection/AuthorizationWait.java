@@ -37,6 +37,7 @@ public final class AuthorizationWait<T> extends Timeouts.Entry {
     public void hold(Packet packet) {
         connection.gate().shutBriefly(ReadGate.Reason.AUTHORIZING);
         connection.putBack(packet);
+        connection.updateAwaitsAuthorization();
         timedOut();
     }
 
@@ -60,6 +61,8 @@ public final class AuthorizationWait<T> extends Timeouts.Entry {
         if (answer != null) {
             answered.accept(answer);
             connection.gate().open(ReadGate.Reason.AUTHORIZING);
+            connection.updateAwaitsAuthorization(); // the next packet may wait too
+
         } else if (connection.nowNanos() - sinceNanos < PATIENCE_NANOS) {
             connection.deliveryLoop().timeouts().set(this, RETRY_NANOS);
         } else {

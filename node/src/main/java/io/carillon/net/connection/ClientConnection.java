@@ -66,6 +66,7 @@ public final class ClientConnection implements Watcher.Party {
     private final ReadGate gate;
     private final Broker broker;
     private volatile boolean holdsPublish;
+    private volatile boolean awaitsAuthorization;
     private @Nullable SlowReader slowReader;
     private @Nullable Lookahead lookahead;
     private Stage stage;
@@ -147,6 +148,16 @@ public final class ClientConnection implements Watcher.Party {
 
     public void setHoldsPublish(boolean holds) {
         holdsPublish = holds;
+    }
+
+    /** True while a received packet waits for an external source. */
+    @AnyThread
+    public boolean awaitsAuthorization() {
+        return awaitsAuthorization;
+    }
+
+    void updateAwaitsAuthorization() {
+        awaitsAuthorization = gate.isShutFor(ReadGate.Reason.AUTHORIZING);
     }
 
     public ReadGate gate() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.testing.UserClient;
 import java.net.InetSocketAddress;
@@ -161,6 +162,22 @@ final class HttpSourceTest extends AccessFixture {
                     edge.publishes("spBv1.0/secret/NBIRTH/1")
                             && edge.publishes("spBv1.0/plant/NBIRTH/1"));
             assertEquals(certificates + "plant/NBIRTH/1", host.nextTopic());
+        }
+    }
+
+    @Test
+    void aRefusedSubscribeLeavesTheExistingSubscription() throws Exception {
+        startWith(
+                "aclCache=1d",
+                "http.login.url=URL/${username}",
+                "http.acl.url=URL/${qos}/${topic}");
+        service = request -> request.startsWith("/2/") ? "403 " : "204 ";
+        try (UserClient ann = connect("ann", "pw");
+                UserClient bob = connect("bob", "pw")) {
+            assertTrue(ann.subscribes("a"));
+            assertFalse(ann.subscribes("a", QoS.EXACTLY_ONCE));
+            assertTrue(ann.subscribes("b") && bob.publishes("a"));
+            assertEquals("a", ann.nextTopic());
         }
     }
 

@@ -65,6 +65,26 @@ final class AuthSourceTest {
     }
 
     @Test
+    void aTakeoverWaitsBrieflyForTheMessageThatIsBeingAuthorized() {
+        AccessBench.Reader reader = bench.subscribe("external-1", true, "a/#");
+        AccessBench.Reader writer = bench.subscribe("external-2", true, "b");
+        service.health = SimAuthService.Health.DOWN;
+        writer.publish(1, "a/1");
+        bench.run(100);
+        service.health = SimAuthService.Health.UP;
+        writer.connect();
+        bench.run(1_000);
+        assertEquals(List.of(1), reader.got);
+
+        service.health = SimAuthService.Health.DOWN;
+        writer.publish(2, "a/2");
+        bench.run(100);
+        writer.connect().publish(3, "a/1");
+        bench.run(2_000);
+        assertEquals(List.of(1, 3), reader.got);
+    }
+
+    @Test
     void aSharedGroupSkipsARevokedMember() {
         AccessBench.Reader revoked = bench.subscribe("external-1", true, "$share/g/a/#");
         AccessBench.Reader other = bench.subscribe("external-2", true, "$share/g/a/#");
