@@ -59,6 +59,9 @@ final class Run {
     /** After a clock step or a restart, deadlines wait for up to five minutes. */
     private static final long CLOCK_GRACE_MILLIS = 330_000;
 
+    /** The budget gives the store two minutes to return freed space before it cuts again. */
+    private static final long BUDGET_MILLIS = 125_000;
+
     private final RunContext run;
     private final Plan plan;
     private final Clients clients;
@@ -229,7 +232,7 @@ final class Run {
     private void checkHistory() {
         workloads.forEach(Workload::finish);
         eventually(
-                recoveryMillis(),
+                Math.max(recoveryMillis(), plan.has(Feature.STREAM_BUDGET) ? BUDGET_MILLIS : 0),
                 findings -> {
                     if (!clients.areServed()) {
                         findings.report(

@@ -113,9 +113,7 @@ public final class CompetingStreams implements Workload {
                 Math.min(
                         volumes.size(),
                         volumes.getFirst().core().config().get(ClusterKeys.REPLICAS));
-        // The budget limits disk space, and messages can take less of it than they count for.
-        long onDisk = volumes.stream().mapToLong(node -> node.disk().usedBytes()).sum();
-        if (Math.min(stored * replicas, onDisk) > (long) budgetBytes * volumes.size()) {
+        if (stored * replicas > (long) budgetBytes * volumes.size()) {
             findings.report(
                     Check.P8_BOUNDS, "streams hold", stored, "bytes of a budget of", budgetBytes);
         }
