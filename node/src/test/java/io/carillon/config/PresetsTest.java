@@ -162,6 +162,7 @@ final class PresetsTest {
             return switch (quantity.split("\\W", 2)[0]) {
                 case "evicted" -> 0;
                 case "connections" -> connected;
+                case "distinct" -> 2 * count("sessions", connected); // if no template applies
                 case "sessions" -> connected + config.get(MqttKeys.SESSIONS_OFFLINE_IN_MEMORY);
                 default -> throw new AssertionError("unknown quantity: " + quantity);
             };

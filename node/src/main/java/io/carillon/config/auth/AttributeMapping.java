@@ -1,6 +1,7 @@
 package io.carillon.config.auth;
 
 import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.ValueType;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,9 @@ public final class AttributeMapping {
 
     static Mapping<String> to(ValueType<String> origin) {
         return new Mapping<>(
-                NAME, "an attribute name of letters, digits, _ and -", origin, (_, text) -> text);
+                NAME,
+                "an attribute name of letters, digits, _ and -",
+                origin,
+                (_, text) -> Masking.urlsIn(text));
     }
 }

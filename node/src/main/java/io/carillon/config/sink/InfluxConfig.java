@@ -3,6 +3,7 @@ package io.carillon.config.sink;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Masking;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.ValueType;
 import java.util.Collection;
@@ -64,7 +65,7 @@ public record InfluxConfig(
                     "Types of fields, by name: float, integer, boolean or string; by default, numbers are floats");
 
     private static <T> Mapping<T> byName(ValueType<T> values) {
-        return new Mapping<>(NAME, NAME_FORM, values, (_, text) -> text);
+        return new Mapping<>(NAME, NAME_FORM, values, (_, text) -> Masking.urlsIn(text));
     }
 
     static InfluxConfig from(SinkValues sink) {

@@ -1,6 +1,7 @@
 package io.carillon.peers.route;
 
 import io.carillon.record.ShardHash;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.RemoteSubscribers;
 import io.carillon.topic.RouteTemplate;
@@ -66,7 +67,10 @@ final class Templates {
     @Nullable RouteTemplate subscribed(int party, String filter, String clientId) {
         boolean persistent = party != DeliveryLoops.TRANSIENTS;
         RouteTemplate covering = persistent ? covering(party, filter) : null;
-        RouteTemplate own = covering == null ? RouteTemplate.of(filter, clientId) : null;
+        RouteTemplate own =
+                covering == null && QueueKind.isEvictable(clientId)
+                        ? RouteTemplate.of(filter, clientId)
+                        : null;
         if (own == null) {
             return covering;
         }
