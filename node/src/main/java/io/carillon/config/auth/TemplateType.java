@@ -85,8 +85,8 @@ record TemplateType(Place place, ClientTemplate.Purpose purpose)
     public String display(ClientTemplate value) {
         return switch (place) {
             case URL -> Masking.webhookUrl(value.source());
-            case BODY, HEADER -> Masking.body(value.source());
-            case SQL -> value.source();
+            case BODY, HEADER -> Masking.body(Masking.urlsIn(value.source()));
+            case SQL -> Masking.urlsIn(value.source());
         };
     }
 
