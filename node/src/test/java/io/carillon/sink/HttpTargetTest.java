@@ -80,6 +80,21 @@ final class HttpTargetTest {
     }
 
     @Test
+    void aTextTemplateEscapesTagsAndStringsOnce() throws Exception {
+        target =
+                new DirectTarget(
+                        "http.url=" + service.url(),
+                        "http.body=m,t=${payload.t} s=\"${payload.s}\",${payload.f}");
+        target.write("{'t':'a b,c=d','s':'x\\'\\ny','f':'a=1,b=2'}".replace('\'', '"'));
+        target.write("{'t':'a\\\\ b\\\\','s':'\\\\\\'\\\\','f':'a=1'}".replace('\'', '"'));
+        assertEquals(
+                List.of(
+                        "m,t=a\\ b\\,c\\=d s=\"x\\\"\\ny\",a=1,b=2",
+                        "m,t=a\\ b\\  s=\"\\\"\\\\\",a=1"),
+                service.bodies(2));
+    }
+
+    @Test
     void fieldsStayValuesInPathQueryAndForm() throws Exception {
         target =
                 new DirectTarget(

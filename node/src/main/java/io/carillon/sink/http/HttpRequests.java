@@ -58,14 +58,15 @@ final class HttpRequests {
                     Template.of("${time}"));
 
     private final HttpConfig config;
-    private final boolean lineProtocolBody;
+    private final Optional<LineTemplate> lineTemplate;
     private final Map<String, Template> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final HttpHeaders common = new DefaultHttpHeaders().set("User-Agent", "Carillon");
 
     HttpRequests(HttpConfig config, TargetSetup setup) throws IOException {
         this.config = config;
 
-        this.lineProtocolBody = config.hasLineProtocolBody();
+        this.lineTemplate =
+                config.body().filter(_ -> config.hasLineProtocolBody()).map(LineTemplate::new);
         if (!config.takesBatches()) {
             headers.putAll(STANDARD_HEADERS);
         }
@@ -177,19 +178,11 @@ final class HttpRequests {
         if (isForm && template.onlyField() == null) {
             return encoded(template, message).getBytes(UTF_8);
         }
-        byte[] body = Templates.bytes(template, message);
-        if (lineProtocolBody
-                && body != null
-                && lines(new String(body, UTF_8)) > lines(String.join("x", template.texts()))) {
-            throw new RecordRefused(
-                    "a line break in a value would start another point; set http.format to influx",
-                    message);
+        if (lineTemplate.isPresent()) {
+            return lineTemplate.get().fill(message).getBytes(UTF_8);
         }
+        byte[] body = Templates.bytes(template, message);
         return body == null ? new byte[0] : body;
-    }
-
-    private static long lines(String text) {
-        return text.lines().filter(line -> !line.isBlank()).count();
     }
 
     private boolean isInflux() {
