@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.Provenance;
+import io.carillon.stream.StreamEntry;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -19,6 +21,21 @@ final class ProvenanceTest {
 
     private final Provenance provenance =
             new Provenance(List.of("#"), InstantSource.fixed(Instant.EPOCH));
+
+    @Test
+    void aReplayKeepsAGenuineTimeAndCorrectsAForgery() {
+        Message genuine = provenance.stamp(message(), "pump", null);
+        assertEquals(genuine, replayed(genuine, "pump", 250));
+        assertEquals(provenance.stamp(message(), "guest", null), replayed(genuine, "guest", 0));
+        assertEquals(
+                "1970-01-01T01:00:00.000Z",
+                replayed(genuine, "pump", 3_600_000).properties().find(Provenance.TIME));
+    }
+
+    private Message replayed(Message message, String clientId, long millis) {
+        return provenance.verify(
+                new StreamEntry(0, 0, millis, message, QoS.AT_MOST_ONCE, false, clientId, null));
+    }
 
     @Test
     void everyForgeryIsReplacedAndOtherPropertiesKeepTheirOrder() {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,6 +32,9 @@ public record Provenance(List<String> filters, InstantSource clock) {
 
     /** So that a name fits into a property at four bytes per character. */
     private static final int NAME_CHARACTERS_MAX = 16_000;
+
+    /** A stream stores a message later than it was stamped, and by another clock. */
+    private static final long TRANSIT_SECONDS_MAX = 60;
 
     private static final char REPLACEMENT = 0xFFFD;
 
@@ -84,11 +88,26 @@ public record Provenance(List<String> filters, InstantSource clock) {
         if (!appliesTo(message.topic())) {
             return message;
         }
-        return message.with(
-                identified(message, entry.clientId(), new Principal(entry.user(), Set.of()))
-                        .plus(
+        MessageProperties expected =
+                identified(message, entry.clientId(), new Principal(entry.user(), Set.of()));
+        String time = message.properties().find(TIME);
+        return time != null
+                        && isNear(time, entry.arrivalMillis())
+                        && expected.plus(TIME, time).equals(message.properties())
+                ? message
+                : message.with(
+                        expected.plus(
                                 TIME,
                                 TIME_FORMAT.format(Instant.ofEpochMilli(entry.arrivalMillis()))));
+    }
+
+    private static boolean isNear(String time, long millis) {
+        try {
+            return Math.abs(Instant.parse(time).getEpochSecond() - millis / 1_000)
+                    <= TRANSIT_SECONDS_MAX;
+        } catch (DateTimeParseException _) {
+            return false;
+        }
     }
 
     private Message stamped(
