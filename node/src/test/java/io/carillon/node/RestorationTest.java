@@ -133,12 +133,13 @@ final class RestorationTest {
         try (Broker broker = start()) {
             ctl(broker).expect("Created", create);
             retain(broker, "deleted");
+            ctl(broker).expect("Created", "stream", "create", "e", "--set", "filter=none");
             ctl(broker).expect("Deleted", "stream", "delete", "s", "--force");
             ctl(broker).expect("Created", create);
             retain(broker, "before");
             file = backUp(broker);
         }
-        assertTrue(verify(file).contains("stream s: 1 message"));
+        assertTrue(verify(file).contains("stream e: 0 messages\n  stream s: 1 message"));
         data = data.resolve("new");
         shards = 5;
         assertTrue(restoreCluster(file).contains("stream s: 1 message"));
@@ -146,6 +147,7 @@ final class RestorationTest {
             retain(broker, "after");
             ctl(broker).expect("\\A.*before.*\n.*after.*\nexit", "stream", "read", "s");
             ctl(broker).expect("Deleted", "stream", "delete", "s", "--force");
+            ctl(broker).expect("Deleted", "stream", "delete", "e", "--force");
             ctl(broker).expect("No streams", "stream", "list");
             ctl(broker).expect("Created", create);
             ctl(broker).expect("\\Aexit", "stream", "read", "s");

@@ -9,6 +9,7 @@ import io.carillon.storage.Batch;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -42,6 +43,14 @@ public final class MetadataResharder {
                         MetadataLayout.GLOBAL_ROWS,
                         MetadataLayout.SHARDED_ROWS)
                 .anyMatch(known -> known[0] == kind);
+    }
+
+    /** The key of a row, if it belongs to that global table. */
+    public static Optional<String> keyIn(MetadataTable table, byte[] storedKey) {
+        byte[] key = MetadataLayout.relative(storedKey);
+        return key[0] == MetadataLayout.GLOBAL_ROWS[0] && MetadataLayout.tableOf(key).equals(table)
+                ? Optional.of(MetadataLayout.keyOf(key))
+                : Optional.empty();
     }
 
     /** Copies a row for which {@link MetadataLayout#owns} holds. Change logs are left out. */

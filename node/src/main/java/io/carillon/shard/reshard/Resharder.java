@@ -172,7 +172,10 @@ public final class Resharder {
                 StreamCopier.copy(key, value, retained.length, target.batch());
                 streams.add(key, value);
             }
-            case METADATA -> metadata.add(key, value, target.batch());
+            case METADATA -> {
+                metadata.add(key, value, target.batch());
+                streams.addMetadata(key);
+            }
             case UNKNOWN ->
                     throw new StorageException(
                             "unknown kind of row; restore with the release that made the backup, or a later one",

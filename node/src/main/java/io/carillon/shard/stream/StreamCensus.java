@@ -1,13 +1,22 @@
 package io.carillon.shard.stream;
 
+import io.carillon.config.node.StreamConfig;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.store.MetadataResharder;
 import io.carillon.shard.store.StreamKeys;
 import io.carillon.stream.StreamId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts the messages of each stream from its rows, in any order. */
 public final class StreamCensus {
+    private static final MetadataTable DEFINITIONS =
+            MetadataTable.global(StreamConfig.SECTION.name());
+
+    private final List<String> defined = new ArrayList<>();
     private final Map<Long, StreamId> ids = new HashMap<>();
     private final Map<Long, Long> messages = new HashMap<>();
 
@@ -24,8 +33,14 @@ public final class StreamCensus {
         }
     }
 
+    /** An empty stream has only its definition. */
+    public void addMetadata(byte[] key) {
+        MetadataResharder.keyIn(DEFINITIONS, key).ifPresent(defined::add);
+    }
+
     public Map<String, Long> messagesByName() {
         Map<String, Long> totals = new TreeMap<>();
+        defined.forEach(name -> totals.put(name, 0L));
         ids.forEach(
                 (key, id) -> {
                     if (!isDeleted(id)) {
