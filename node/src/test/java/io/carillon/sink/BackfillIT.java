@@ -48,7 +48,7 @@ final class BackfillIT {
                                         Loopback.hosts(3),
                                         List.of("streams.s.filter=load/#"))
                                 .start()
-                                .awaitReady()) {
+                                .awaitCalm()) {
             postgres.sql("CREATE TABLE load (number int)");
             ClusterNode first = cluster.nodes().getFirst();
             store(first);
@@ -68,18 +68,21 @@ final class BackfillIT {
                                 "--set=password=" + PostgresServer.PASSWORD,
                                 "--set=postgres.table=load",
                                 "--set=postgres.columns=number=${payload}");
-                ClusterNode victim = SinkFaultsIT.leaderOf(cluster, "table");
                 awaitBackfilled(postgres, STORED / 10);
-                victim.process().kill9();
+                SinkFaultsIT.leaderOf(cluster, "table").process().kill9();
+                int beforeKill = live.acknowledged().size();
                 assertTrue(
                         backfilled(postgres) < STORED,
                         "the backfill ended before the kill; raise carillon.backfill");
                 awaitBackfilled(postgres, STORED);
+                await().atMost(Server.PATIENCE)
+                        .until(() -> live.acknowledged().size() > beforeKill + WINDOW);
             }
             System.out.printf(
                     "BackfillIT: %d stored and %d live messages in %d ms%n",
                     STORED, live.acknowledged().size(), (System.nanoTime() - start) / 1_000_000);
             await().atMost(Server.PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
                     .until(
                             () ->
                                     postgres
