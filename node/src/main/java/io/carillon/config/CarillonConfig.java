@@ -436,6 +436,7 @@ public record CarillonConfig(
         warnOfMistakes("stream", streams, warnings);
         warnOfMistakes("work queue", workQueues, warnings);
         warnOfMistakes("sink", sinks, warnings);
+        warnOfMistakes("bridge", bridges, warnings);
         if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {
             warnings.add(
                     "mqtt.maxPacketSize is %d bytes, the maximum that this node's memory allows"

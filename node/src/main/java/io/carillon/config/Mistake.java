@@ -1,5 +1,6 @@
 package io.carillon.config;
 
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.node.StreamConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Types;
@@ -8,6 +9,7 @@ import io.carillon.config.sink.HttpConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.TargetConfig;
 import io.carillon.config.sink.Template;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ public record Mistake(String message, boolean certain) {
                                             sink.topics().stream().map(TopicFilter::text).toList(),
                                             "topics"),
                                     inTarget(sink.target()));
+                    case BridgeConfig bridge -> inBridge(bridge);
                     default -> Stream.empty();
                 };
         return found.toList();
@@ -53,8 +56,14 @@ public record Mistake(String message, boolean certain) {
                         && parts.stream().map(each -> each.split("/", 2)[0]).distinct().count()
                                 == 1;
         if (comma || repeats) {
-            boolean spacedWildcards =
-                    filter.contains(", ")
+            boolean wildcards =
+                    (filter.contains(", ")
+                                    || parts.stream()
+                                                    .map(each -> each.split("/", -1).length)
+                                                    .distinct()
+                                                    .count()
+                                            == 1)
+                            && parts.size() > 1
                             && parts.stream()
                                     .allMatch(each -> each.contains("+") || each.contains("#"))
                             && !filter.matches(".*, [^/]*/#");
@@ -66,7 +75,7 @@ public record Mistake(String message, boolean certain) {
                                     parts.stream()
                                             .map(each -> '"' + each + '"')
                                             .collect(Collectors.joining(", "))),
-                    repeats || spacedWildcards);
+                    repeats || wildcards);
         }
         if (filter.contains("*") || filter.contains("${") || filter.endsWith("/>")) {
             return new Mistake(
@@ -75,6 +84,22 @@ public record Mistake(String message, boolean certain) {
                     false);
         }
         return null;
+    }
+
+    private static Stream<Mistake> inBridge(BridgeConfig bridge) {
+        return bridge.topics().stream()
+                .filter(each -> bridge.cleanStart() || each.qos() == 0)
+                .filter(
+                        each ->
+                                ((each.isOut() ? each.localPrefix() : each.remotePrefix())
+                                                + each.pattern())
+                                        .startsWith(StreamFilter.PREFIX))
+                .map(
+                        each ->
+                                new Mistake(
+                                        "a bridge reads a stream reliably only at QoS 1 or 2, and without cleanStart",
+                                        bridge.cleanStart() && each.isOut()))
+                .distinct();
     }
 
     private static Stream<Mistake> inTarget(TargetConfig target) {
@@ -91,7 +116,7 @@ public record Mistake(String message, boolean certain) {
         if (target instanceof HttpConfig http && http.hasLineProtocolBody()) {
             found.add(
                     new Mistake(
-                            "http.body does not escape values for InfluxDB's line protocol; set http.format to influx",
+                            "http.body cannot escape every value for InfluxDB's line protocol; set http.format to influx",
                             false));
         }
         return found.stream();

@@ -301,7 +301,7 @@ record AdminApi(
                         core.connectors(),
                         nodes,
                         core.time(),
-                        new TokenUsers(core.access().access(), core.access()::identityOf)));
+                        tokenUsers()));
         services.add(new BanService(core.bans(), nodes));
         services.add(
                 new BackupService(
@@ -395,10 +395,7 @@ record AdminApi(
         new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
         new AuthSourceAnswers(name(), core.access().sources(), core.access()::invalidateCaches)
                 .register(handlers);
-        new UserPublishing(
-                        publishing,
-                        new TokenUsers(core.access().access(), core.access()::identityOf))
-                .register(handlers);
+        new UserPublishing(publishing, tokenUsers()).register(handlers);
 
         new BridgeAnswers(name(), bridges, core.connectors(), new DeadLetterQueues(shards))
                 .register(handlers);
@@ -511,5 +508,13 @@ record AdminApi(
                         Timestamp.newBuilder().setSeconds(reloaded.expiry().getEpochSecond()))
                 .setError(reloaded.error() == null ? "" : reloaded.error())
                 .build();
+    }
+
+    private TokenUsers tokenUsers() {
+        return new TokenUsers(
+                core.access().access(),
+                core.access()::identityOf,
+                core.access().sources().sources().stream()
+                        .anyMatch(each -> each.config().authorizes()));
     }
 }

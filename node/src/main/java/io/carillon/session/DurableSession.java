@@ -252,10 +252,13 @@ public final class DurableSession {
 
     /** Subscribes to a stream. An existing reader keeps its position. */
     public void subscribeToStream(Subscription subscription, StreamOffset start, Effects effects) {
+        subscribeToStream(subscription, StreamCursor.startingAt(start), effects);
+    }
+
+    public void subscribeToStream(Subscription subscription, StreamCursor start, Effects effects) {
         String filter = subscription.filter().text();
         Subscription before = put(subscription);
-        if (streams.replace(filter, StreamCursor.INITIAL, StreamCursor.startingAt(start))
-                || !subscription.equals(before)) {
+        if (streams.replace(filter, StreamCursor.INITIAL, start) || !subscription.equals(before)) {
             effects.append(saved(subscription, replays.get(filter)));
         }
     }

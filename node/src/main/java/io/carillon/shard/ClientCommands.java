@@ -22,6 +22,7 @@ import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.queue.RetainedFeed;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.queue.StreamFeed;
+import io.carillon.shard.queue.StreamSource;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -118,7 +119,13 @@ final class ClientCommands {
                                 .access()
                                 .subscribing(subscription.filter(), byClient);
                     }
-                    if (start == null) {
+                    StreamCursor cursor =
+                            existing == null
+                                    ? StreamSource.firstCursor(shard, client, subscription.filter())
+                                    : null;
+                    if (cursor != null) {
+                        session.subscribeToStream(subscription, cursor, effects);
+                    } else if (start == null) {
                         RetainedFeed.of(shard, client, session, scheduler)
                                 .subscribe(subscription, subscribed, effects);
                     } else {

@@ -120,6 +120,82 @@ final class StreamSourceTest {
         }
     }
 
+    @Test
+    void anEditedFilterKeepsItsPositionAndABridgeStartsAtItsOffset() throws Exception {
+        try (WebService web = new WebService();
+                SinkNode node =
+                        new SinkNode(directory, "streams: {s: {filter: 'dev/#', partitions: 1}}")) {
+            node.ctl()
+                    .expect(
+                            "Created",
+                            "sink",
+                            "create",
+                            "web",
+                            "--set=topics=$stream/s@earliest/dev/+",
+                            "--set=parallel=1",
+                            "--set=http.url=" + web.url(),
+                            "--wait");
+            node.ctl()
+                    .expect(
+                            "Created",
+                            "work-queue",
+                            "create",
+                            "q",
+                            "--set=filter=$stream/s/dev/+",
+                            "--set=maxMessages=4",
+                            "--wait");
+            for (int i = 0; i < STORED; i++) {
+                node.publish("dev/" + i, Integer.toString(i));
+            }
+            assertEquals(STORED, web.bodies(STORED).size());
+
+            node.ctl()
+                    .expect(
+                            "continues at",
+                            "sink",
+                            "update",
+                            "web",
+                            "--set=topics=" + SOURCE,
+                            "--wait");
+            node.ctl()
+                    .expect(
+                            "continues at",
+                            "work-queue",
+                            "update",
+                            "q",
+                            "--set=filter=$stream/s/#",
+                            "--wait");
+            node.publish("dev/a/b", Integer.toString(STORED));
+
+            assertEach(web.bodies(STORED + 1));
+            RawClient worker = node.connect("worker", MqttVersion.V5);
+            worker.subscribe("$share/q/$stream/s/#", QoS.AT_LEAST_ONCE);
+            assertEach(receive(worker));
+
+            RawClient reader = node.connect("reader", MqttVersion.V5);
+            reader.subscribe("$stream/s@earliest/dev/a/b", QoS.AT_LEAST_ONCE);
+            String afterHistory =
+                    reader.connection()
+                            .expect(Publish.class)
+                            .message()
+                            .properties()
+                            .find("stream-time");
+            RawClient pushed = node.connect("pushed", MqttVersion.V5);
+            pushed.subscribe("out/dev/#", QoS.AT_LEAST_ONCE);
+            node.ctl()
+                    .expect(
+                            "Created",
+                            "bridge",
+                            "create",
+                            "push",
+                            "--set=remotes=127.0.0.1:" + node.address().getPort(),
+                            "--set=topics=dev/# out 1 $stream/s@" + afterHistory + "/ out/");
+            assertEquals(
+                    "out/dev/a/b",
+                    pushed.connection().expect(Publish.class).message().topic().name());
+        }
+    }
+
     private static Message message(int number) {
         return Message.of(
                 Topic.of("dev/" + number),

@@ -171,7 +171,12 @@ final class DefinitionEditor<C> {
                             fitsBudget));
         }
         if (!changed.isEmpty()) {
-            change.addAllWarnings(StreamSources.check(next.config(), streams, store));
+            change.addAllWarnings(
+                    StreamSources.check(
+                            stored == null ? null : stored.config(),
+                            next.config(),
+                            streams,
+                            store));
         }
         long revision = revision(row);
         boolean commits = !request.getDryRun() && !changed.isEmpty();

@@ -13,61 +13,162 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.shard.replay.InheritedCursor;
 import io.carillon.shard.replay.StreamStart;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
+import io.carillon.topic.TopicSets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Validates sinks, work queues and bridges that read a stream of this cluster. */
 final class StreamSources {
     private StreamSources() {}
 
-    static List<StreamFilter> of(Object config) {
-        Stream<TopicFilter> filters =
-                switch (config) {
-                    case SinkConfig sink -> sink.topics().stream();
-                    case WorkQueueConfig queue -> Stream.of(TopicFilter.of(queue.filter()));
-                    case BridgeConfig bridge ->
-                            bridge.topics().stream()
-                                    .filter(BridgeTopic::isOut)
-                                    .map(
-                                            each ->
-                                                    TopicFilter.of(
-                                                            each.localPrefix() + each.pattern()));
-                    default -> Stream.empty();
-                };
-        return filters.flatMap(each -> Stream.ofNullable(StreamFilter.of(each))).toList();
+    static List<StreamFilter> of(@Nullable Object config) {
+        return filters(config).stream()
+                .flatMap(each -> Stream.ofNullable(StreamFilter.of(each)))
+                .toList();
     }
 
-    /** Returns warnings. A missing stream is no error, because an apply may create it next. */
-    static List<String> check(Object config, StreamCatalog catalog, MetadataStore store)
+    private static List<TopicFilter> filters(@Nullable Object config) {
+        return switch (config) {
+            case SinkConfig sink -> sink.topics();
+            case WorkQueueConfig queue -> List.of(TopicFilter.of(queue.filter()));
+            case BridgeConfig bridge ->
+                    bridge.topics().stream()
+                            .filter(BridgeTopic::isOut)
+                            .map(each -> TopicFilter.of(each.localPrefix() + each.pattern()))
+                            .toList();
+            case null, default -> List.of();
+        };
+    }
+
+    /** Returns warnings. The filters that the stored definition had do not block other changes. */
+    static List<String> check(
+            @Nullable Object stored, Object config, StreamCatalog catalog, MetadataStore store)
             throws Refused {
+        if (config instanceof WorkQueueConfig queue
+                && !of(queue).isEmpty()
+                && queue.partitions() > 1
+                && queue.strategy() == WorkQueueConfig.Strategy.STICKY_PUBLISHER) {
+            throw invalid("a stream is partitioned by topic; use sticky-topic or one partition");
+        }
+        if (!catalog.isEmpty() && publishesToStream(config) && !publishesToStream(stored)) {
+            throw invalid(
+                    "a bridge cannot publish to $stream/; to read a local stream, use the direction out");
+        }
         List<String> warnings = new ArrayList<>();
-        for (StreamFilter source : of(config)) {
-            MetadataCalls.require(
-                    store.features(), Capability.STREAM_CONSUMERS, "a stream as a source");
-            StreamSpec stream = catalog.find(source.stream());
-            try {
-                StreamStart.check(stream, source.start(UserProperties.NONE, 0));
-            } catch (InvalidTopic e) {
-                throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        List<TopicFilter> known = filters(stored);
+        for (TopicFilter filter : filters(config)) {
+            if (known.contains(filter) || !StreamFilter.hasPrefix(filter)) {
+                continue;
             }
-            if (config instanceof WorkQueueConfig queue
-                    && queue.partitions() > 1
-                    && queue.strategy() == WorkQueueConfig.Strategy.STICKY_PUBLISHER) {
-                throw new Refused(
-                        Code.INVALID_ARGUMENT,
-                        "a stream is partitioned by topic; use sticky-topic or one partition");
-            }
-            if (stream == null) {
-                warnings.add(
-                        "there is no stream "
-                                + source.stream()
-                                + " to read; see carillonctl stream list");
+            StreamFilter source = StreamFilter.of(filter);
+            if (source != null) {
+                MetadataCalls.require(
+                        store.features(), Capability.STREAM_CONSUMERS, "a stream as a source");
+                checkSource(source, catalog).ifPresent(warnings::add);
+            } else if (!catalog.isEmpty()) {
+                throw invalid(
+                        filter
+                                + " names no stream; use $stream/NAME/FILTER or $stream/NAME@OFFSET/FILTER");
             }
         }
+        if (config instanceof SinkConfig sink && !known.containsAll(sink.topics())) {
+            requireDisjoint(sink.topics(), catalog);
+        }
+        List<StreamFilter> sources = of(config);
+        of(stored).stream()
+                .filter(each -> !sources.contains(each))
+                .forEach(each -> warnings.add(describeRemoval(each, sources)));
         return warnings;
+    }
+
+    /** Each stream filter delivers its own copy. */
+    private static void requireDisjoint(List<TopicFilter> filters, StreamCatalog catalog)
+            throws Refused {
+        for (TopicFilter one : filters) {
+            for (TopicFilter other : filters) {
+                if (!one.equals(other)
+                        && StreamFilter.of(one) != null
+                        && topics(one, catalog)
+                                .anyMatch(
+                                        first ->
+                                                topics(other, catalog)
+                                                        .anyMatch(
+                                                                second ->
+                                                                        TopicSets.overlap(
+                                                                                first, second)))) {
+                    throw invalid(
+                            "%s and %s overlap, so the sink would write messages twice; keep one, since a stream also delivers new messages"
+                                    .formatted(one, other));
+                }
+            }
+        }
+    }
+
+    private static Stream<String> topics(TopicFilter filter, StreamCatalog catalog) {
+        StreamFilter source = StreamFilter.of(filter);
+        StreamSpec stream = source == null ? null : catalog.find(source.stream());
+        return source == null || stream == null
+                ? Stream.of(filter.pattern())
+                : storedTopics(source, stream);
+    }
+
+    private static Stream<String> storedTopics(StreamFilter source, StreamSpec stream) {
+        String wanted = StreamStart.topics(source, stream).pattern();
+        return stream.filters().stream()
+                .flatMap(each -> Stream.ofNullable(TopicSets.intersection(each, wanted)));
+    }
+
+    private static boolean publishesToStream(@Nullable Object config) {
+        return config instanceof BridgeConfig bridge
+                && bridge.topics().stream()
+                        .anyMatch(
+                                each ->
+                                        each.isIn()
+                                                && each.localPrefix()
+                                                        .startsWith(StreamFilter.PREFIX));
+    }
+
+    /** Only warns of a missing stream or topic, because an apply may add it next. */
+    private static Optional<String> checkSource(StreamFilter source, StreamCatalog catalog)
+            throws Refused {
+        StreamSpec stream = catalog.find(source.stream());
+        try {
+            StreamStart.check(stream, source.start(UserProperties.NONE, 0));
+        } catch (InvalidTopic e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+        if (stream == null) {
+            return Optional.of(
+                    "there is no stream "
+                            + source.stream()
+                            + " to read; see carillonctl stream list");
+        }
+        return storedTopics(source, stream).findAny().isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        "stream %s stores %s, so %s gets no new messages; give whole topics after the stream's name"
+                                .formatted(
+                                        stream.name(),
+                                        String.join(", ", stream.filters()),
+                                        source.pattern()));
+    }
+
+    private static String describeRemoval(StreamFilter former, List<StreamFilter> sources) {
+        return sources.stream().anyMatch(each -> InheritedCursor.continues(each, former))
+                ? "the new filter continues at the position of %s; to read earlier messages, use carillonctl stream seek"
+                        .formatted(former.canonical())
+                : "this change discards the position of %s, so messages may be skipped or repeated; see carillonctl stream readers"
+                        .formatted(former.canonical());
+    }
+
+    private static Refused invalid(String message) {
+        return new Refused(Code.INVALID_ARGUMENT, message);
     }
 }

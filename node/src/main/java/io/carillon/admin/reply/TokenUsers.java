@@ -13,9 +13,17 @@ import java.util.function.Function;
  * The MQTT identities of API tokens that act under a user's ACL. Blocks.
  *
  * @param users finds a user; empty if it is unknown or disabled
+ * @param externalRules whether an external source authorizes clients
  */
 public record TokenUsers(
-        Access access, Function<String, CompletableFuture<Optional<Identity>>> users) {
+        Access access,
+        Function<String, CompletableFuture<Optional<Identity>>> users,
+        boolean externalRules) {
+    /** Whether clients are under rules that do not apply to a token. */
+    public boolean bypassesRules() {
+        return externalRules || !access.listeners().isEmpty();
+    }
+
     public Identity identity(String tokenName, String userName, InetSocketAddress address)
             throws Refused {
         String clientId = tokenName.replaceFirst("^token:", "\\$token/");

@@ -5,6 +5,7 @@ import io.carillon.admin.reply.TokenUsers;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
 import io.carillon.auth.Access;
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
 import io.carillon.config.schema.Types;
 import io.carillon.mqtt.packet.QoS;
@@ -39,6 +40,14 @@ record QueryAccess(Access access, @Nullable Identity user) {
             throw new Refused(
                     Code.PERMISSION_DENIED,
                     "user %s may not subscribe to %s; narrow the filter, or ask an admin for an ACL rule"
+                            .formatted(bound.user(), Types.quote(replay.canonical().text())));
+        }
+        if (users.bypassesRules()
+                && access.whyReplay(user, replay, QoS.AT_MOST_ONCE)
+                        .equals(AccessDecision.UNRESTRICTED)) {
+            throw new Refused(
+                    Code.PERMISSION_DENIED,
+                    "listener ACLs and authSources grant a token nothing; ask an admin for a stored rule that lets user %s subscribe to %s"
                             .formatted(bound.user(), Types.quote(replay.canonical().text())));
         }
         return new QueryAccess(access, user);

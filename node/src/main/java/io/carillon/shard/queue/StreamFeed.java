@@ -14,6 +14,7 @@ import io.carillon.shard.replay.Assignment;
 import io.carillon.shard.replay.ReaderSession;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.shard.state.Client;
+import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.stream.StreamEntry;
@@ -112,10 +113,12 @@ public final class StreamFeed implements ReaderSession {
         Outbox outbox = session.outbox();
 
         if (StreamSource.isConsumer(client)) {
-            return writer.hasRoom(bytes)
-                    && outbox.messages() < CONSUMER_MESSAGES_MAX
-                    && outbox.bytes() < CONSUMER_BYTES_MAX
-                    && shard.journal().takesMore();
+            JobDispatcher jobs = client.requireSubscriber().dispatcher;
+            boolean wanted =
+                    (outbox.messages() < CONSUMER_MESSAGES_MAX
+                                    && outbox.bytes() < CONSUMER_BYTES_MAX)
+                            || (jobs != null && jobs.needsOtherJobs());
+            return wanted && writer.hasRoom(bytes) && shard.journal().takesMore();
         }
         return outbox.fitsWindow()
                 && (outbox.messages() == 0 || outbox.bytes() < QUEUE_BYTES_MAX)

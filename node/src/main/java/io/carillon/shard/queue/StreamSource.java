@@ -1,5 +1,6 @@
 package io.carillon.shard.queue;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -15,6 +16,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.replay.Assignment;
+import io.carillon.shard.replay.InheritedCursor;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.QueuePartition;
@@ -25,6 +27,7 @@ import io.carillon.shard.state.SinkStates;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +50,22 @@ public final class StreamSource {
         }
         QueuePartition partition = client.requireSubscriber().partition();
         return new Assignment(partition.index(), partition.layout().target());
+    }
+
+    /** Where a sink's or bridge's new subscription starts; null if that is not decided here. */
+    public static @Nullable StreamCursor firstCursor(
+            ShardContext shard, Client client, TopicFilter filter) {
+        if (client.kind() == QueueKind.CLIENT || StreamFilter.of(filter) == null) {
+            return null;
+        }
+        StreamCursor inherited =
+                InheritedCursor.find(client.requireSubscriber().session().streams(), filter);
+        // A bridge's connection knows no streams, so its SUBSCRIBE has no start.
+        return inherited == null
+                        && client.kind() == QueueKind.BRIDGE
+                        && shard.settings().features().allows(Capability.STREAMS)
+                ? start(shard, client, filter.text())
+                : inherited;
     }
 
     /** Gives new subscriptions their start. Returns whether the partition may read. */

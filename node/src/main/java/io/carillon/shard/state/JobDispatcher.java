@@ -13,6 +13,9 @@ public interface JobDispatcher {
     /** Entries were committed. */
     void wake();
 
+    /** Whether a worker is idle because the queued jobs are blocked. */
+    boolean needsOtherJobs();
+
     /** Moves the oldest jobs that no worker has to the dead-letter queue; returns how many. */
     int skip(int max);
 

@@ -66,6 +66,14 @@ final class JobStore {
         return queue.partition().isWaiting();
     }
 
+    boolean readsStream() {
+        return queue.client().readers != null;
+    }
+
+    long endSeq() {
+        return outbox().endSeq();
+    }
+
     QueueSize size() {
         return outbox().size();
     }

@@ -95,6 +95,10 @@ final class JobTable {
         return Math.clamp(shard.settings().memoryBytesMax(), HEAP_BYTES_MIN, HEAP_BYTES_MAX);
     }
 
+    boolean canReadMore() {
+        return !isFull() && !spilled.isFull();
+    }
+
     private boolean isFull() {
         return heapBytes >= heapBytesMax();
     }
@@ -198,7 +202,7 @@ final class JobTable {
         if (isFull() && !spilled.isFull()) {
             spill();
         }
-        if (isFull() || spilled.isFull()) {
+        if (!canReadMore()) {
             return false;
         }
         List<Job> page = store.readNext();

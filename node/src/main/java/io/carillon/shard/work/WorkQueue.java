@@ -55,6 +55,15 @@ final class WorkQueue implements JobDispatcher {
     private long redelivered;
     private boolean scheduled;
 
+    /** Whether the last dispatch had read all jobs, and found none for some worker. */
+    private boolean starved;
+
+    /** The oldest job at the last tick. */
+    private long headSeq = Long.MAX_VALUE;
+
+    /** The end of the queue when its oldest job last stayed for a tick while a worker starved. */
+    private long blockedEndSeq;
+
     WorkQueue(
             ShardContext shard,
             WorkQueueSpec spec,
@@ -225,6 +234,11 @@ final class WorkQueue implements JobDispatcher {
         store.queued(entry);
     }
 
+    @Override
+    public boolean needsOtherJobs() {
+        return starved && headSeq < blockedEndSeq;
+    }
+
     /** Dispatches after the tasks that are already queued. */
     @Override
     public void wake() {
@@ -256,6 +270,7 @@ final class WorkQueue implements JobDispatcher {
             jobs.backlog().rebalance(inPreferredOrder(balanced), spec.isPartitioned());
         }
         workers.setQueueLength(store.size().messages());
+        starved = false;
         try {
             assignWaiting();
             if (burstBytes >= BURST_BYTES
@@ -265,6 +280,13 @@ final class WorkQueue implements JobDispatcher {
                 wake();
             } else {
                 burstBytes = 0;
+                starved =
+                        store.readsStream()
+                                && jobs.canReadMore()
+                                && workers.isStarved(jobs.backlog());
+                if (needsOtherJobs()) {
+                    store.releasePublishers();
+                }
                 if (spec.isPartitioned() && !spec.config().strategy().isSticky()) {
                     workers.recallForIdleWorkers();
                 }
@@ -352,7 +374,12 @@ final class WorkQueue implements JobDispatcher {
         }
         jobs.sweep();
         store.removeExpired();
-        store.trim(jobs.oldestSeq());
+        long oldestSeq = jobs.oldestSeq();
+        if (starved && oldestSeq == headSeq) {
+            blockedEndSeq = store.endSeq();
+        }
+        headSeq = oldestSeq;
+        store.trim(oldestSeq);
         wake();
     }
 

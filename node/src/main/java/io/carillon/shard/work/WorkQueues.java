@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.StreamCursor;
 import io.carillon.session.DurableSession;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
@@ -16,6 +17,7 @@ import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueSpec.Partition;
 import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.replay.InheritedCursor;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
@@ -221,7 +223,12 @@ public final class WorkQueues {
         queue.client().closeReaders();
         ClientEffects effects = new ClientEffects(shard, queue.client());
         for (Subscription each : wanted) {
-            queue.session().subscribe(each, effects);
+            StreamCursor inherited = InheritedCursor.find(queue.session().streams(), each.filter());
+            if (inherited == null) {
+                queue.session().subscribe(each, effects);
+            } else {
+                queue.session().subscribeToStream(each, inherited, effects);
+            }
             shard.trie().subscribe(queue, each);
         }
         for (Subscription each : List.copyOf(queue.session().subscriptions().values())) {

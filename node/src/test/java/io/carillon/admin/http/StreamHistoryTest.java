@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.RawClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +110,38 @@ final class StreamHistoryTest {
         send(query, "", ann).assertProblem(403, "disabled");
     }
 
+    @Test
+    void aReplayTokenDoesNotBypassAListenersAcl() throws Exception {
+        Path acl = Files.writeString(directory.resolve("acl"), "user ann\ntopic read a\n");
+        node = new HttpNode(directory, "streams.s.filter=#", "listeners.tcp.acl.file=" + acl);
+        ok("PUT users/ann", "{}");
+        String ann = token("{'name':'a','role':'replay','user':'ann'}");
+        send("GET streams/s/messages", "", ann).assertProblem(403, "stored rule");
+        ok("PUT users/ann", "{'rules':[{'allow':'subscribe','topics':['$stream/s/#']}]}");
+        ok("GET streams/s/messages", "", ann);
+    }
+
+    @Test
+    void sourcesThatDeliverNothingOrTwiceAreReported() throws Exception {
+        node = new HttpNode(directory, "streams.s.filter=a/#");
+        String sink = "{'http':{'url':'http://127.0.0.1'},'topics':";
+        send("PUT sinks/x?dryRun", sink + "['a/1','$stream/s/#']}").assertProblem(400, "twice");
+        send("PUT sinks/x?dryRun", sink + "['$stream/s/a/1','$stream/s/a/+']}")
+                .assertProblem(400, "twice");
+        ok("PUT sinks/x?dryRun", sink + "['b/1','$stream/s/#']}");
+        assertTrue(
+                ok("PUT sinks/x?dryRun", sink + "'$stream/s/b'}")
+                        .toString()
+                        .contains("no new messages"));
+        send("PUT work-queues/x", "{'filter':'$stream/#'}").assertProblem(400, "names no stream");
+        send("PUT work-queues/x", "{'filter':'a/+/x,b/+/y'}").assertProblem(400, "the list");
+        String bridge = "{'remotes':'127.0.0.1:1883','topics':";
+        send("PUT bridges/x?dryRun", bridge + "'# in 1 $stream/s/ b/'}")
+                .assertProblem(400, "direction out");
+        send("PUT bridges/x?dryRun", bridge + "'# out 1 $stream/s/ b/','cleanStart':true}")
+                .assertProblem(400, "without cleanStart");
+    }
+
     private String token(String request) throws IOException {
         return "Authorization: Bearer " + ok("POST tokens", request).get("secret").getAsString();
     }
@@ -134,13 +167,15 @@ final class StreamHistoryTest {
         assertEquals(2, all("messages?since=-1h", "messages").size());
         JsonObject queue =
                 ok("GET work-queues", "").getAsJsonArray("queues").get(0).getAsJsonObject();
-        assertEquals(2, queue.get("messages").getAsInt());
+        ok("POST publish/a/last/x", "1");
         try (RawClient worker = RawClient.ofOneConnection("w", MqttVersion.V5)) {
             worker.connect(node.broker().address("tcp"));
             assertEquals("$share/s/a/+/+", queue.get("filter").getAsString());
             worker.subscribe("$share/s/a/+/+", QoS.AT_LEAST_ONCE);
-            assertEquals(
-                    "a/1/x", worker.connection().expect(Publish.class).message().topic().name());
+            for (String topic : List.of("a/1/x", "a/1/y", "a/last/x")) {
+                assertEquals(
+                        topic, worker.connection().expect(Publish.class).message().topic().name());
+            }
         }
     }
 

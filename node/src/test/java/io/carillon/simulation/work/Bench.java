@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 final class Bench {
     // The settings of q, applied by start and declare.
     Strategy strategy = Strategy.ROUND_ROBIN;
+    String filter = "q/#";
     int inflight = 64;
     long timeoutMillis = 300_000;
     int deliveries = 5;
@@ -99,7 +100,7 @@ final class Bench {
                                 "whenFull",
                                 word(whenFull)));
         finish(nodes.operator().define(ConnectorKind.WORK_QUEUE, "r", queue));
-        queue.put("filter", "q/#");
+        queue.put("filter", filter);
         queue.put("partitions", partitions);
         queue.put("ackTimeout", timeoutMillis + "ms");
         if (allowed != null) {

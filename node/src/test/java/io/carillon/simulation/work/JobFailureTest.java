@@ -254,6 +254,25 @@ class JobFailureTest {
     }
 
     @Test
+    void aStreamIsReadPastAPostponedKeyButOnlyThen() {
+        bench.settings.put("streams.s.filter", "q/#");
+        bench.settings.put("streams.s.partitions", 1);
+        bench.filter = "$stream/s@earliest/#";
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.inflight = 1;
+        bench.start(false);
+        bench.publish(9_000);
+        bench.offer("q/other", 4, Message.NEVER);
+        bench.run(3_000);
+        assertEquals(8_192, bench.status().messages());
+
+        SimWorker worker = bench.worker();
+        worker.answer = id -> worker.received.size() == 1 ? later(id, "600") : new Puback(id);
+        bench.run(5_000);
+        assertEquals(List.of(9_000), bench.finished);
+    }
+
+    @Test
     void theAckTimeoutSurvivesLeaderChanges() {
         bench.timeoutMillis = 5_000;
         bench.start(true);

@@ -93,7 +93,14 @@ final class SimWorker {
     }
 
     private List<String> filters() {
-        return queues.stream().map(name -> "$share/" + name + "/" + name + "/#").toList();
+        return queues.stream()
+                .map(
+                        name ->
+                                "$share/"
+                                        + name
+                                        + "/"
+                                        + (name.equals("q") ? bench.filter : name + "/#"))
+                .toList();
     }
 
     void poll() {
