@@ -352,7 +352,7 @@ final class ClusterProtocols {
     /** What is wanted there counts until the node acts on nothing any more. */
     private Runnable gone(NodeId node) {
         leaderships.leaders().lost(node);
-        Runnable then = traffic.gone(node);
+        Runnable then = traffic.gone(node, parts.incarnations()::has);
         return () -> {
             parts.routes().nodeGone(node);
             then.run();

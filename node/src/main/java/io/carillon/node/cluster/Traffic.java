@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -204,8 +205,8 @@ record Traffic(
     }
 
     /** The node is not there any more; the result is for when it acts on nothing of before. */
-    Runnable gone(NodeId node) {
-        List<Runnable> ends = lanes.stream().map(each -> each.gone(node)).toList();
+    Runnable gone(NodeId node, LongPredicate rejoined) {
+        List<Runnable> ends = lanes.stream().map(each -> each.gone(node, rejoined)).toList();
         return () -> ends.forEach(Runnable::run);
     }
 

@@ -11,6 +11,7 @@ import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.session.ClusterSessions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
 
 /** The parts that carry one lane's messages and sessions. They belong to its loop. */
 record TrafficLane(
@@ -32,14 +33,14 @@ record TrafficLane(
     }
 
     /** See {@link Traffic#gone}. */
-    Runnable gone(NodeId node) {
+    Runnable gone(NodeId node, LongPredicate rejoined) {
         AtomicReference<Runnable> endConnections = new AtomicReference<>(() -> {});
         lane.update(
                 () -> {
                     lane.departing(node);
                     dispatcher.gone(node);
                     gate.forget(node);
-                    endConnections.set(sessions.lost(node));
+                    endConnections.set(sessions.lost(node, rejoined));
                 });
         return () ->
                 lane.update(

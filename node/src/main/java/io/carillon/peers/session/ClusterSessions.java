@@ -15,6 +15,7 @@ import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,12 @@ public final class ClusterSessions implements SessionOwner {
             case SessionMessage.ToLeader command -> remoteClients.received(from, command);
             case SessionMessage.ToConnection answer -> localClients.received(from, answer);
             case SessionMessage.ReattachRound roll -> reattachRounds.received(from, roll);
-            case SessionMessage.Audit inquiry -> audit.received(from, inquiry);
+            case SessionMessage.Audit inquiry -> {
+                if (inquiry instanceof SessionMessage.AuditRequest request) {
+                    remoteClients.announcedAll(from, request.shard());
+                }
+                audit.received(from, inquiry);
+            }
         }
     }
 
@@ -127,16 +133,17 @@ public final class ClusterSessions implements SessionOwner {
      * A node has left, or has been started anew: what it led has to be found elsewhere, and its
      * connections are told nothing more.
      *
+     * @param rejoined by connection number, whether its node's incarnation is a member again
      * @return to be run once it tells its clients nothing either: then its connections are gone, as
      *     if each had vanished, but for those that it has announced anew
      */
-    public Runnable lost(NodeId node) {
+    public Runnable lost(NodeId node, LongPredicate rejoined) {
         loop.assertInside();
         Collection<RemoteClientChannel> lost = remoteClients.lost(node);
         priority.nodeLost();
         localClients.left(node);
         return () -> {
-            remoteClients.gone(node, lost);
+            remoteClients.gone(node, lost, rejoined);
             if (!peers.mayServe(node)) { // one that has rejoined must answer
                 reattachRounds.left(node);
             }

@@ -25,6 +25,8 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ReattachRequest;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,12 @@ final class RemoteClients {
 
     /** Those whose node did not take what it was told, and does not know that yet. */
     private final Set<RemoteClientChannel> broken = new LinkedHashSet<>();
+
+    /** By node, the shards to which it has announced all its connections since it was lost. */
+    private final Map<NodeId, BitSet> announced = new HashMap<>();
+
+    /** Lost connections that their rejoined node may still announce. */
+    private final Set<AttachmentKey> unconfirmed = new HashSet<>();
 
     private boolean retrying;
 
@@ -132,6 +141,7 @@ final class RemoteClients {
         RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId(), 0);
         channel.attachment = reattach.attachment();
         vanished.reattached(AttachmentKey.of(channel));
+        unconfirmed.remove(AttachmentKey.of(channel));
         shards.reattach(
                 new ReattachRequest(
                         reattach.clientId(),
@@ -171,6 +181,7 @@ final class RemoteClients {
 
     /** The node is out of reach: its connections are told nothing more. These are they. */
     Collection<RemoteClientChannel> lost(NodeId node) {
+        announced.remove(node);
         Map<Long, RemoteClientChannel> lost = byNode.remove(node);
         if (lost == null) {
             return List.of();
@@ -183,16 +194,49 @@ final class RemoteClients {
     }
 
     /** They have gone, without a word, but for those that were announced anew since. */
-    void gone(NodeId node, Collection<RemoteClientChannel> lost) {
+    void gone(NodeId node, Collection<RemoteClientChannel> lost, LongPredicate rejoined) {
         Set<AttachmentKey> back = new HashSet<>();
         byNode.getOrDefault(node, Map.of())
                 .values()
                 .forEach(each -> back.add(AttachmentKey.of(each)));
         for (RemoteClientChannel channel : lost) {
             if (channel.attachment != 0 && !back.contains(AttachmentKey.of(channel))) {
-                vanished.add(AttachmentKey.of(channel));
+                unconfirmed.add(AttachmentKey.of(channel));
             }
         }
+        endUnconfirmed(lost, rejoined, DETACH_MILLIS_MAX);
+    }
+
+    /**
+     * A rejoined node may have kept its lease, and serve them while its announcements are delayed.
+     */
+    private void endUnconfirmed(
+            Collection<RemoteClientChannel> lost, LongPredicate rejoined, long millisLeft) {
+        List<RemoteClientChannel> waiting = new ArrayList<>();
+        for (RemoteClientChannel channel : lost) {
+            AttachmentKey key = AttachmentKey.of(channel);
+            if (!unconfirmed.contains(key)) {
+                continue;
+            }
+            BitSet complete = announced.get(channel.node());
+            if (millisLeft > 0
+                    && rejoined.test(channel.number())
+                    && (complete == null || !complete.get(shards.number(channel.clientId())))) {
+                waiting.add(channel);
+            } else {
+                unconfirmed.remove(key);
+                vanished.add(key);
+            }
+        }
+        if (!waiting.isEmpty()) {
+            loop.schedule(
+                    RETRY_MILLIS,
+                    () -> endUnconfirmed(waiting, rejoined, millisLeft - RETRY_MILLIS));
+        }
+    }
+
+    void announcedAll(NodeId node, int shard) {
+        announced.computeIfAbsent(node, _ -> new BitSet()).set(shard);
     }
 
     // What shards say; see RemoteClientChannel.

@@ -486,7 +486,7 @@ class ClusterSessionsTest {
         first.shardLoop.runUntilIdle();
         first.cluster.runUntilIdle();
         first.forget(second);
-        second.cluster.execute(() -> second.sessions.lost(first.id).run());
+        second.cluster.execute(() -> second.sessions.lost(first.id, _ -> false).run());
         assertAcceptedOnRetry(client);
     }
 

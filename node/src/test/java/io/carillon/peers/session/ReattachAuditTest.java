@@ -55,7 +55,7 @@ class ReattachAuditTest {
         TestConnection former = TestConnection.ask(second, "c", options);
         cluster.run();
         assertTrue(isSettled(second));
-        first.cluster.execute(() -> first.sessions.lost(second.id).run());
+        first.cluster.execute(() -> first.sessions.lost(second.id, _ -> false).run());
         TestConnection next = TestConnection.ask(third, "c", options);
         cluster.run();
         assertTrue(next.isIn());
@@ -70,13 +70,28 @@ class ReattachAuditTest {
         assertTrue(next.isIn());
     }
 
+    @Test
+    void aTakeoverWaitsForTheAnnouncementsOfARejoinedNode() {
+        TestConnection former = TestConnection.ask(second, "c", Options.TRANSIENT);
+        cluster.run();
+        first.cluster.execute(() -> first.sessions.lost(second.id, _ -> true).run());
+        TestConnection next = TestConnection.ask(third, "c", Options.TRANSIENT);
+        cluster.advanceMillis(1_000);
+        assertFalse(next.isIn());
+
+        second.cluster.execute(() -> second.sessions.forgottenBy(first.id));
+        cluster.advanceMillis(1_000);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, former.closed);
+        assertTrue(next.isIn());
+    }
+
     /** The answer to what it asked before it was forgotten says nothing. */
     @Test
     void whoForgotItIsAskedAnew() {
         TestConnection former = TestConnection.ask(second, "c", Options.TRANSIENT);
         cluster.run();
         doubt(second);
-        first.cluster.execute(() -> first.sessions.lost(second.id).run());
+        first.cluster.execute(() -> first.sessions.lost(second.id, _ -> false).run());
         TestConnection.ask(third, "c", Options.TRANSIENT);
         first.cluster.runUntilIdle();
         second.cluster.execute(() -> second.sessions.forgottenBy(first.id));

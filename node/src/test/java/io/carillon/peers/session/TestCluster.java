@@ -88,7 +88,7 @@ final class TestCluster {
         }
         for (TestNode each : nodes) {
             each.forget(node);
-            each.cluster.execute(() -> each.sessions.lost(node.id).run());
+            each.cluster.execute(() -> each.sessions.lost(node.id, _ -> false).run());
         }
     }
 

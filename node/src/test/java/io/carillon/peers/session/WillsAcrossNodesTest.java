@@ -49,7 +49,7 @@ class WillsAcrossNodesTest {
     }
 
     private void takeForGone(TestNode leader, TestNode node) {
-        leader.cluster.execute(() -> leader.sessions.lost(node.id).run());
+        leader.cluster.execute(() -> leader.sessions.lost(node.id, _ -> false).run());
     }
 
     private void forget(TestNode node, TestNode leader) {
