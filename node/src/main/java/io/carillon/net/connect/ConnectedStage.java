@@ -445,6 +445,7 @@ public final class ConnectedStage implements Stage {
     @Override
     public void ended(ReasonCode reason) {
         connection.count(NetCount.CLIENTS_GONE);
+        dropWill |= connection.leftDuringAuthorization();
         open.remove(client.id(), this);
         open.users().leaves(client.identity().userName());
         if (keepAlive != null) {

@@ -139,7 +139,7 @@ final class LocalClientChannel implements ClientChannel {
 
     @Override
     public boolean delaysWill() {
-        return connecting != null || connection.holdsPublish();
+        return connecting != null || connection.holdsPublish() || connection.awaitsAuthorization();
     }
 
     @Override

@@ -93,26 +93,41 @@ final class Input {
 
     /** Whether a whole packet of that type is unread. */
     boolean contains(int type) {
-        return contains(0xF0, type << 4);
+        return find(0xF0, type << 4) >= 0;
     }
 
     boolean containsQos2Publish() {
-        return contains(0xF6, PUBLISH << 4 | 2 << 1);
+        return find(0xF6, PUBLISH << 4 | 2 << 1) >= 0;
     }
 
-    private boolean contains(int mask, int firstByte) {
+    /** Whether a DISCONNECT with reason code 0, or without one, is unread. */
+    boolean containsNormalDisconnect() {
+        int start = find(0xFF, DISCONNECT << 4);
+        ByteBuf bytes = unread;
+        if (start < 0 || bytes == null) {
+            return false;
+        }
+        int reasonAt = start + 2;
+        while (bytes.getByte(reasonAt - 1) < 0) { // the length has another byte
+            reasonAt++;
+        }
+        return reasonAt == start + packetBytes(bytes, start) || bytes.getByte(reasonAt) == 0;
+    }
+
+    /** The index of the first whole packet that matches, or -1. */
+    private int find(int mask, int firstByte) {
         closeView();
         ByteBuf bytes = unread;
         if (bytes == null) {
-            return false;
+            return -1;
         }
         int start = bytes.readerIndex();
         for (int length; (length = packetBytes(bytes, start)) > 0; start += length) {
             if ((bytes.getUnsignedByte(start) & mask) == firstByte) {
-                return true;
+                return start;
             }
         }
-        return false;
+        return -1;
     }
 
     private static boolean isUrgent(byte first) {

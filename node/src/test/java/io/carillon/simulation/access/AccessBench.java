@@ -7,17 +7,20 @@ import io.carillon.auth.stored.StoredUser;
 import io.carillon.connector.ConnectorKind;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
@@ -54,6 +57,7 @@ final class AccessBench {
         final List<Integer> got = new ArrayList<>();
         final List<Integer> acknowledged = new ArrayList<>();
         boolean stalled;
+        Will will;
         private final String id;
         private final boolean clean;
         private Wire wire;
@@ -75,7 +79,7 @@ final class AccessBench {
                             id,
                             clean,
                             0,
-                            null,
+                            will,
                             Wire.userOf(id),
                             null,
                             ConnectProperties.DEFAULT));
@@ -111,6 +115,10 @@ final class AccessBench {
                             false,
                             false,
                             number));
+        }
+
+        void sendDisconnect() {
+            wire.send(new Disconnect(ReasonCode.SUCCESS, null));
         }
 
         boolean isOpen() {

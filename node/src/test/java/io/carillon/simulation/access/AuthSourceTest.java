@@ -3,6 +3,10 @@ package io.carillon.simulation.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.world.SimAuthService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,6 +86,32 @@ final class AuthSourceTest {
         writer.connect().publish(3, "a/1");
         bench.run(2_000);
         assertEquals(List.of(1, 3), reader.got);
+    }
+
+    @Test
+    void aDisconnectBehindAMessageThatIsBeingAuthorizedCancelsTheWill() {
+        AccessBench.Reader reader = bench.subscribe("external-1", true, "a/#");
+        AccessBench.Reader writer = bench.subscribe("external-2", true, "b");
+        for (byte number = 1; number <= 2; number++) {
+            service.health = SimAuthService.Health.UP;
+            writer.will =
+                    new Will(
+                            Message.of(Topic.of("a/will"), new byte[] {0, 0, 0, number}),
+                            QoS.AT_LEAST_ONCE,
+                            false,
+                            0,
+                            -1);
+            writer.connect();
+            service.health = SimAuthService.Health.DOWN;
+            writer.publish(9, "a/9");
+            if (number == 1) {
+                writer.sendDisconnect();
+            }
+            bench.run(35_000);
+        }
+        service.health = SimAuthService.Health.UP;
+        bench.run(5_000);
+        assertEquals(List.of(2), reader.got);
     }
 
     @Test
