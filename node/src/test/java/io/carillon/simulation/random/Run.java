@@ -59,8 +59,10 @@ final class Run {
     /** After a clock step or a restart, deadlines wait for up to five minutes. */
     private static final long CLOCK_GRACE_MILLIS = 330_000;
 
-    /** The budget gives the store two minutes to return freed space before it cuts again. */
-    private static final long BUDGET_MILLIS = 125_000;
+    /**
+     * The budget removes its last excess in steps, and waits two minutes for the store after each.
+     */
+    private static final long BUDGET_MILLIS = 600_000;
 
     private final RunContext run;
     private final Plan plan;
