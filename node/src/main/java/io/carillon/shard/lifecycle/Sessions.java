@@ -570,8 +570,9 @@ public final class Sessions implements EvictedSessions.Host {
     }
 
     private void host(Client client, DurableSession session) {
-        client.session = session;
+        // First, because it reads the store and may fail.
         client.subscriber = new DurableSubscriber(shard, client, session);
+        client.session = session;
         count += devices(client);
         offlineMembers.add(client);
         shard.metrics().sessions.addAndGet(devices(client));
