@@ -135,6 +135,8 @@ final class WatchedIT {
             new Carillonctl(THREE.node(0).adminAddress(), folder)
                     .expect("", "cluster", "backup", folder.resolve("backup").toString());
             borrow(THREE.cluster().node(0));
+            connect(cluster.node(0), ClientOptions.durableSession(Names.clientId()))
+                    .subscribe("$stream/idle/#", 1);
             dashboardsShowSomething(prometheus);
             Set<String> names = new HashSet<>(prometheus.names());
             everyNameIsDocumented(names);
