@@ -95,7 +95,7 @@ record TransientStreamFeed(
     }
 
     @Override
-    public QoS lowestQos() {
+    public QoS raisedQos() {
         return QoS.AT_MOST_ONCE;
     }
 

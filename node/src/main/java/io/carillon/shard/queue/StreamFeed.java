@@ -137,10 +137,12 @@ public final class StreamFeed implements ReaderSession {
         return client.channel == null ? Integer.MAX_VALUE : client.channel.packetBytesMax();
     }
 
-    /** The position would pass a QoS 0 message whether or not it arrives. */
+    /**
+     * At QoS 0 the position would pass a lost message, and QoS 1 would repeat it to a QoS 2 reader.
+     */
     @Override
-    public QoS lowestQos() {
-        return QoS.AT_LEAST_ONCE;
+    public QoS raisedQos() {
+        return QoS.EXACTLY_ONCE;
     }
 
     @Override

@@ -31,8 +31,8 @@ public interface ReaderSession {
 
     int packetBytesMax();
 
-    /** The QoS to which a message is raised, unless the subscription's is lower. */
-    QoS lowestQos();
+    /** The QoS to which a QoS 0 message is raised, unless the subscription's is lower. */
+    QoS raisedQos();
 
     Assignment assignment();
 

@@ -342,7 +342,7 @@ final class StreamReader {
         SubscriptionOptions options = subscription.options();
         Topic topic = entry.message().topic();
         QoS qos =
-                (entry.qos().acknowledged() ? entry.qos() : session.lowestQos())
+                (entry.qos().acknowledged() ? entry.qos() : session.raisedQos())
                         .min(options.maximumQos());
         if (!readable.test(topic)) {
             session.denied(topic, qos);

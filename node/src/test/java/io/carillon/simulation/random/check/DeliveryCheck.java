@@ -73,7 +73,8 @@ public final class DeliveryCheck {
                         message,
                         "from a publisher without permission");
             } else if (!allowed.test(message)
-                    || delivery.qos.level() > Math.max(message.qos.level(), raisedTo.level())) {
+                    || delivery.qos.level()
+                            > (message.qos.acknowledged() ? message.qos : raisedTo).level()) {
                 findings.report(
                         Check.P3_SUBSCRIPTION, receiver, "got", message, "without a subscription");
             } else if (delivery.at + run.clockErrorMillis + 100

@@ -74,7 +74,7 @@ public final class Streams implements Workload {
                                     && message.matches(reader.filters.getFirst().topics);
             DeliveryCheck check = new DeliveryCheck(run, findings, reader.id, inbox);
             check.onlyRequested(
-                    matches, reader.equals(follower) ? QoS.AT_LEAST_ONCE : QoS.AT_MOST_ONCE);
+                    matches, reader.equals(follower) ? QoS.EXACTLY_ONCE : QoS.AT_MOST_ONCE);
             if (reader.equals(follower)) {
                 checkNoFalseGap(findings, matches);
             }
