@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.node.telemetry.StreamMetrics;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.ReaderLag;
@@ -22,15 +23,18 @@ final class StreamGapTest {
     private final ReplayBench bench = new ReplayBench(false);
     private final SimReader reader = bench.reader(true);
 
-    @Test
-    void qos0HistorySurvivesADisconnect() {
+    @ParameterizedTest
+    @CsvSource({"AT_LEAST_ONCE", "EXACTLY_ONCE"})
+    void qos0HistorySurvivesADisconnect(QoS subscribed) {
         bench.qos = QoS.AT_MOST_ONCE;
         bench.publish(300);
         reader.acknowledges = false;
-        reader.subscribe(ALL, "earliest");
+        reader.subscribe(ALL, "earliest", SubscriptionOptions.of(subscribed), 0);
         bench.run(1_000);
         reader.disconnect();
-        reader.received.clear();
+        if (subscribed == QoS.AT_LEAST_ONCE) {
+            reader.received.clear(); // only QoS 1 repeats them
+        }
         reader.acknowledges = true;
         reader.connect(0).expect(0, 300);
     }
