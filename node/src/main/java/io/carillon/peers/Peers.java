@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The ways from this node to the others. What is kept arrives once and in order while both nodes
- * live; a node that starts anew gets none of it. On its lane; no call blocks.
+ * live; a restarted node gets none of it. On its lane; no call blocks.
  */
 public interface Peers {
     NodeId self();

@@ -93,7 +93,7 @@ final class Templates {
         promote(key, clients);
     }
 
-    /** The template that routes a filter's topics to this shard, whoever has subscribed. */
+    /** The template that routes a filter's topics to this shard, for any subscriber. */
     @Nullable RouteTemplate covering(int shardParty, String filter) {
         for (Key key : known.keySet()) {
             String owner = key.persistent() ? key.template().ownerOf(filter) : null;

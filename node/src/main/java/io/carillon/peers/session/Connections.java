@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of this node, by all that they are asked for by. On its lane. Bounded by the
- * connections that the listeners let in.
+ * connections that the listeners accept.
  */
 final class Connections {
     private final List<Set<Connection>> byShard = new ArrayList<>();

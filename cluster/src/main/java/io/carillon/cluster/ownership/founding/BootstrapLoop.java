@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Drives a node's {@link Bootstrap}: tells its standing every second until the cluster is founded,
- * afterwards to whoever is behind, and logs what it waits for. On its loop.
+ * afterwards to lagging nodes, and logs what it waits for. On its loop.
  */
 public final class BootstrapLoop {
     private static final Logger LOG =
