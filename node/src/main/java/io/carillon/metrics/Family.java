@@ -20,10 +20,4 @@ public record Family(String name, String type, List<String> labels, String help)
                 labels,
                 help);
     }
-
-    /** What it is counted in, which the name says where it is not just a number of things. */
-    public String unit() {
-        String plain = name.replaceFirst("_total$", "");
-        return plain.endsWith("_bytes") ? "bytes" : plain.endsWith("_seconds") ? "seconds" : "";
-    }
 }

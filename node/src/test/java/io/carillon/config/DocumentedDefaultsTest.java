@@ -41,7 +41,8 @@ final class DocumentedDefaultsTest {
             // The description explains the node name, which depends on the host.
             String cell =
                     key.equals(NodeKeys.NAME) ? "" : value(key).map("`%s` "::formatted).orElse("");
-            String row = "| `" + key.path("NAME") + "` | " + cell + "|";
+            String path = key.path("NAME").replace("issuers.NAME", "auth.jwt");
+            String row = "| `" + path + "` | " + cell + "|";
             assertTrue(page.contains(row), row);
         }
     }

@@ -37,9 +37,12 @@ final class ReferenceFileTest {
                         Durations take `ms`, `s`, `m`, `h` or `d`. Sizes are bytes, or take `KiB`, `MiB`, `GiB` or `TiB`.
                         """);
         for (Section section : CarillonConfig.KEYS.sections()) {
-            page.append("\n## %s\n%s\n\n".formatted(section.name(), section.comment()));
-            page.append("| Key | Default | Description |\n|---|---|---|\n");
-            section.keys().forEach(key -> page.append(row(key)));
+            page.append("\n## %s\n%s\n".formatted(section.name(), section.comment()));
+            // Its table would repeat that of auth.jwt.
+            if (!section.name().equals("issuers")) {
+                page.append("\n| Key | Default | Description |\n|---|---|---|\n");
+                section.keys().forEach(key -> page.append(row(key)));
+            }
         }
         GeneratedFile.of(getClass(), "node/docs/configuration-reference.md")
                 .assertText(page.toString());
@@ -47,9 +50,14 @@ final class ReferenceFileTest {
 
     private static String row(Key<?> key) {
         String help = key.comment().replaceAll("[|*$<]", "\\\\$0");
+        boolean obvious =
+                key.example().matches("secret|[\\w-]+(\\.pem|\\.key|-secret|-password|-header)");
         return key.standard() == null
-                ? "| `%s` | | %s. Example: `%s` |\n"
-                        .formatted(key.path("NAME"), help, key.example())
+                ? "| `%s` | | %s%s |\n"
+                        .formatted(
+                                key.path("NAME"),
+                                help,
+                                obvious ? "" : ". Example: `" + key.example() + "`")
                 : "| `%s` | `%s` | %s |\n".formatted(key.path("NAME"), key.standard(), help);
     }
 

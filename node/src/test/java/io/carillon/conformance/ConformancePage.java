@@ -2,6 +2,7 @@ package io.carillon.conformance;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ final class ConformancePage {
             implementation and its test. The summaries are not normative. Code and tests cite MQTT 5.0
             as `[MQTT-3.1.4-3]` and MQTT 3.1.1 as `[MQTT3-3.1.4-5]`, and `ConformanceTest` generates
             this page from those citations. An empty cell means that nothing cites the statement.
+            Statements with the same requirement share a row.
             """;
 
     private final List<Statement> statements;
@@ -46,11 +48,17 @@ final class ConformancePage {
         for (Standard standard : Standard.values()) {
             page.append(count(standard));
         }
-        for (Standard standard : Standard.values()) {
-            page.append("\n## [%s](%s)\n\n".formatted(standard.title(), standard.url()));
-            page.append("| statement | what it asks | code | test |\n|---|---|---|---|\n");
-            server(standard).forEach(statement -> page.append(row(statement)));
-        }
+        page.append("\n| statement | what it asks | code | test |\n|---|---|---|---|\n");
+        // In the order of MQTT 5.0, which has most of the statements.
+        List.of(Standard.values()).reversed().stream()
+                .flatMap(standard -> server(standard).stream())
+                .collect(
+                        Collectors.groupingBy(
+                                each -> each.summary() + each.exemption(),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .forEach(same -> page.append(row(same)));
         return page.toString();
     }
 
@@ -59,7 +67,7 @@ final class ConformancePage {
         long all = statements.stream().filter(s -> s.standard() == standard).count();
         return """
                - %s: %d server-side statements, with code: %d, with test: %d, not applicable: %d
-                 (%d more bind only clients)
+                 (%d more bind only clients; [specification](%s))
                """
                 .formatted(
                         standard.title(),
@@ -67,20 +75,23 @@ final class ConformancePage {
                         server.stream().filter(s -> cited(s, code)).count(),
                         server.stream().filter(s -> cited(s, tests)).count(),
                         server.stream().filter(s -> !s.exemption().isEmpty()).count(),
-                        all - server.size());
+                        all - server.size(),
+                        standard.url());
     }
 
-    private String row(Statement statement) {
-        String codeLinks = links(statement, code);
+    private String row(List<Statement> same) {
+        Statement statement = same.getFirst();
+        List<String> ids = same.stream().map(Statement::citation).toList();
+        String codeLinks = links(ids, code);
         if (codeLinks.isEmpty() && !statement.exemption().isEmpty()) {
             codeLinks = "not applicable: " + statement.exemption();
         }
         return "| `%s` | %s | %s | %s |\n"
                 .formatted(
-                        statement.citation(),
+                        String.join("`, `", ids),
                         statement.summary().replace("|", "\\|"),
                         codeLinks,
-                        links(statement, tests));
+                        links(ids, tests));
     }
 
     private List<Statement> server(Standard standard) {
@@ -93,9 +104,9 @@ final class ConformancePage {
         return citations.stream().anyMatch(c -> c.id().equals(statement.citation()));
     }
 
-    private static String links(Statement statement, List<Citation> citations) {
+    private static String links(List<String> ids, List<Citation> citations) {
         return citations.stream()
-                .filter(citation -> citation.id().equals(statement.citation()))
+                .filter(citation -> ids.contains(citation.id()))
                 .map(Citation::link)
                 .distinct()
                 .sorted()

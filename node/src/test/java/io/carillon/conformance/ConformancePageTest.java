@@ -69,7 +69,8 @@ class ConformancePageTest {
                 text,
                 "- MQTT 5.0: 1 server-side statements, with code: 1, with test: 0,"
                         + " not applicable: 0");
-        assertLine(text, "  (1 more bind only clients)");
+        assertLine(
+                text, "  (1 more bind only clients; [specification](" + Standard.V5_0.url() + "))");
     }
 
     @Test

@@ -49,12 +49,9 @@ final class MetricsPage {
             """
             # Metrics
 
-            Each node serves these metrics at `/metrics` in the Prometheus text format. There are no per-client or per-topic
-            series, so cardinality does not grow with the fleet. Every series has the label `node`, set to `node.name`.
+            Each node serves these metrics at [`/metrics`](monitoring.md), with the label `node`. Their cardinality does not grow with the fleet.
             Counters reset when the node restarts. Histograms have `_bucket`, `_sum` and `_count` series. A metric without a
-            unit is a count, or a flag that is 1 or 0.
-
-            See [Monitoring](monitoring.md) for alerts and dashboards. `MetricsPageTest` generates this page from the code.
+            unit in its name is a count, or a flag that is 1 or 0. `MetricsPageTest` generates this page.
             """;
 
     private static final Pattern OF_CLUSTER =
@@ -128,16 +125,15 @@ final class MetricsPage {
     private static String section(String title, Stream<Family> families) {
         return "\n## "
                 + title
-                + "\n\n| name | type | unit | labels | meaning |\n|---|---|---|---|---|\n"
+                + "\n\n| name | type | labels | meaning |\n|---|---|---|---|\n"
                 + families.map(MetricsPage::row).collect(joining());
     }
 
     private static String row(Family family) {
-        return "| `%s` | %s | %s | %s | %s |\n"
+        return "| `%s` | %s | %s | %s |\n"
                 .formatted(
                         family.name(),
                         family.type(),
-                        family.unit(),
                         family.labels().stream().map("`%s`"::formatted).collect(joining(", ")),
                         family.help().replace("|", "\\|"));
     }
