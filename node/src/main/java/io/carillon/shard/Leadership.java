@@ -271,6 +271,10 @@ final class Leadership {
         journal.committed(count);
     }
 
+    void afterWills(Runnable task) {
+        sessions.willWindow().whenOpen(task);
+    }
+
     ShardSize size() {
         return new ShardSize(sessions.count(), context.ownRetained().totals().messages());
     }

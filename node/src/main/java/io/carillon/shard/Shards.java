@@ -393,6 +393,11 @@ public final class Shards implements SessionOwner, RetainedSource {
         shards[number].inbox().execute(task);
     }
 
+    /** Like {@link #runAfterQueued}, but also waits until few of its wills are in flight. */
+    public void runAfterWills(int number, Runnable task) {
+        shards[number].post(leader -> leader.afterWills(task), task);
+    }
+
     /** Sets or clears the retained message of the publication's topic. */
     public void retain(Publication publication, @Nullable Receipt receipt) {
         of(publication.message().topic().name())

@@ -113,6 +113,7 @@ record Traffic(
                             known,
                             shards,
                             loop,
+                            dispatcher::lagging,
                             settings.connectMillis(),
                             LiveIncarnations.firstConnection(settings.source()),
                             id);

@@ -139,6 +139,11 @@ public final class PublishDispatcher implements ShardDelivery {
         return budget.congested() || locating.bytes() > settings.congestedBytes();
     }
 
+    /** Whether the node's deliveries and this lane's tasks exceed a tick of work. */
+    public boolean lagging() {
+        return budget.lagging(loop.pending());
+    }
+
     int pendingTasks() {
         return loop.pending();
     }

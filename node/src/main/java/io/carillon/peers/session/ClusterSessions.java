@@ -14,6 +14,7 @@ import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -45,6 +46,7 @@ public final class ClusterSessions implements SessionOwner {
      * The sessions of a node.
      *
      * @param loop the lane's
+     * @param lagging whether this node's messages queue up on their way to the shards
      * @param connectMillis how long a connection may wait to be let in while its shard has no
      *     leader
      * @param firstNumber from where on this start of the node numbers its connections: far from any
@@ -55,6 +57,7 @@ public final class ClusterSessions implements SessionOwner {
             ShardLeaders leaders,
             Shards shards,
             Loop loop,
+            BooleanSupplier lagging,
             long connectMillis,
             long firstNumber,
             LaneId lane) {
@@ -64,7 +67,15 @@ public final class ClusterSessions implements SessionOwner {
         this.priority = new FailoverPriority(loop, leaders.count(), this::serves);
         this.localClients =
                 new LocalClients(
-                        peers, leaders, shards, loop, priority, connectMillis, firstNumber, lane);
+                        peers,
+                        leaders,
+                        shards,
+                        loop,
+                        priority,
+                        lagging,
+                        connectMillis,
+                        firstNumber,
+                        lane);
         this.remoteClients = new RemoteClients(peers, shards, loop, priority);
         this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
 

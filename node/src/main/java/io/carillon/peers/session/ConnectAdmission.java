@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -25,11 +26,15 @@ final class ConnectAdmission {
      */
     private static final int SILENT_TICKS_MAX = 5;
 
+    /** While messages lag too, the silence is overload, and more CONNECTs would add to it. */
+    private static final int SILENT_TICKS_LAGGING_MAX = 50;
+
     /** Fewer CONNECTs would not share their commits, so each would cost more. */
     static final int WINDOW_MIN = 8;
 
     private final Loop loop;
     private final Executor afterFailover;
+    private final BooleanSupplier lagging;
     private final int windowMax;
     private final long waitMillisMax;
     private final Consumer<Connection> admit;
@@ -46,11 +51,13 @@ final class ConnectAdmission {
     ConnectAdmission(
             Loop loop,
             Executor afterFailover,
+            BooleanSupplier lagging,
             int window,
             long waitMillisMax,
             Consumer<Connection> admit) {
         this.loop = loop;
         this.afterFailover = afterFailover;
+        this.lagging = lagging;
         this.window = window;
         this.windowMax = window;
         this.waitMillisMax = waitMillisMax;
@@ -112,7 +119,8 @@ final class ConnectAdmission {
         watching = false;
         if (Collections.disjoint(inFlight, earlier)) {
             window = Math.min(windowMax, window + 1);
-        } else if (++silentTicks < SILENT_TICKS_MAX) {
+        } else if (++silentTicks
+                < (lagging.getAsBoolean() ? SILENT_TICKS_LAGGING_MAX : SILENT_TICKS_MAX)) {
             window = stalled ? window : Math.max(WINDOW_MIN, window / 2);
         } else {
             silentTicks = 0;

@@ -25,6 +25,7 @@ import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
             Shards shards,
             Loop loop,
             FailoverPriority priority,
+            BooleanSupplier lagging,
             long connectMillis,
             long firstNumber,
             LaneId lane) {
@@ -69,6 +71,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     new ConnectAdmission(
                             loop,
                             task -> priority.runAfterFailover(number, task),
+                            lagging,
                             window,
                             connectMillis * 9 / 10,
                             this::admit));

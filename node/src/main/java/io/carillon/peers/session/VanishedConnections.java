@@ -66,6 +66,6 @@ final class VanishedConnections {
             shards.execute(key.clientId(), key.attachment(), new Detach(false, -1));
         }
         Runnable next = () -> priority.runAfterFailover(shard, () -> endSlice(shard, pending));
-        shards.runAfterQueued(shard, () -> loop.offer(next));
+        shards.runAfterWills(shard, () -> loop.offer(next));
     }
 }

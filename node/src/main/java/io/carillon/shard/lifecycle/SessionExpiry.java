@@ -141,6 +141,7 @@ final class SessionExpiry {
         long beforeStep = shard.now() - by;
         new Sweep<>(
                         shard,
+                        sessions.willWindow(),
                         "deadlines after a clock step",
                         shard.clients().values().iterator(),
                         client -> wentOfflineBy(client.row(), beforeStep),

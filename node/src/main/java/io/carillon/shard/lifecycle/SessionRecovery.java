@@ -43,6 +43,7 @@ public final class SessionRecovery {
     public void begin() {
         new Sweep<>(
                         shard,
+                        sessions.willWindow(),
                         "end of overdue sessions",
                         loader.takeOverdue().iterator(),
                         _ -> true,
@@ -91,6 +92,7 @@ public final class SessionRecovery {
         spared = false;
         new Sweep<>(
                         shard,
+                        sessions.willWindow(),
                         "end of unannounced connections",
                         shard.clients().values().iterator(),
                         client -> wait == waits && hasVanished(client),
@@ -102,6 +104,7 @@ public final class SessionRecovery {
     private void reportUnannounced(int wait) {
         new Sweep<>(
                         shard,
+                        sessions.willWindow(),
                         "presence of unannounced connections",
                         presence.rows(),
                         row -> wait == waits && hasVanished(row),

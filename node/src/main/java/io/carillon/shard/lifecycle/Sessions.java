@@ -20,6 +20,7 @@ import io.carillon.shard.state.SinkStates;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
+import io.carillon.shard.will.WillWindow;
 import io.carillon.shard.will.Wills;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -435,6 +436,10 @@ public final class Sessions implements EvictedSessions.Host {
         expiry.tick();
         evicted.tick();
         offlineMembers.tick();
+    }
+
+    public WillWindow willWindow() {
+        return wills.window();
     }
 
     static long willBytes(Client client) {

@@ -2,20 +2,22 @@ package io.carillon.shard.lifecycle;
 
 import io.carillon.loop.NamedTask;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.will.WillWindow;
 import java.util.Iterator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
  * Changes many sessions of a shard in slices. Each slice waits until the one before is durable, so
- * the sweep runs at the pace of the log. It waits while the log accepts nothing, and ends with the
- * leadership.
+ * the sweep runs at the pace of the log and of its wills. It waits while the log accepts nothing,
+ * and ends with the leadership.
  *
  * @param selected whether an item needs the change; cheap
  * @param change returns the bytes of wills that it has read into memory
  */
 record Sweep<T>(
         ShardContext shard,
+        WillWindow wills,
         String name,
         Iterator<T> items,
         Predicate<T> selected,
@@ -36,7 +38,7 @@ record Sweep<T>(
             slice();
         } finally { // one unreadable session must not stop the others
             if (items.hasNext()) {
-                shard.onceStored(this);
+                wills.whenOpen(() -> shard.onceStored(this));
             } else {
                 done.run();
             }

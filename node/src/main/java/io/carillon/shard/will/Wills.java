@@ -35,11 +35,17 @@ public final class Wills {
     private final ShardContext shard;
     private final EndedConnections endedConnections = new EndedConnections();
     private final WillChecks checks;
+    private final WillWindow window;
     private long ticks;
 
     public Wills(ShardContext shard) {
         this.shard = shard;
         this.checks = new WillChecks(shard);
+        this.window = new WillWindow(shard.loop());
+    }
+
+    public WillWindow window() {
+        return window;
     }
 
     /**
@@ -71,6 +77,7 @@ public final class Wills {
         }
         SharedSelection selection = selection(row, will);
         if (shard.settings().isClustered()) {
+            window.begin(row.session());
             prefetch(row);
             // Or another leader knows better.
             shard.journal().whenDurable(() -> route(row, will, selection));
@@ -147,6 +154,7 @@ public final class Wills {
     }
 
     private void postpone(SessionRow row, SharedSelection selection, boolean routed) {
+        window.end(row.session());
         if (waiting.size() < WAITING_MAX) {
             waiting.add(new Waiting(row.leavingWill(), selection, routed));
             return;
@@ -252,6 +260,7 @@ public final class Wills {
 
     /** The will is out. The connection's name stays, if there is one: it may be told of again. */
     private void forget(SessionRow row) {
+        window.end(row.session());
         if (!EndedConnections.isNamed(row.caller())) {
             remove(row.session());
         } else if (shard.journal().isOpen()) {

@@ -21,8 +21,9 @@ class ConnectAdmissionTest {
     private final ManualClock clock = new ManualClock(0);
     private final ManualLoop loop = new ManualLoop("link-0", clock);
     private final List<Connection> admitted = new ArrayList<>();
+    private boolean lagging;
     private final ConnectAdmission admission =
-            new ConnectAdmission(loop, Runnable::run, WINDOW, 60_000, admitted::add);
+            new ConnectAdmission(loop, Runnable::run, () -> lagging, WINDOW, 60_000, admitted::add);
 
     @Test
     void slowAnswersShrinkTheWindowToItsFloor() {
@@ -32,6 +33,12 @@ class ConnectAdmissionTest {
     @Test
     void theWholeWindowIsOpenAfterAStallOfTenSeconds() {
         assertEquals(WINDOW, windowAfterStall(10_200));
+    }
+
+    @Test
+    void overloadDoesNotReopenTheWindow() {
+        lagging = true;
+        assertEquals(8, windowAfterStall(4_000));
     }
 
     private int windowAfterStall(int stallMillis) {

@@ -51,6 +51,32 @@ class FleetFailoverTest {
         assertEquals(DEVICES, successor.metrics.wills.sum());
     }
 
+    @Test
+    void theWillsOfAFailedNodeArePublishedAsFastAsTheyAreStored() {
+        connect(DEVICES);
+        cluster.run();
+        cluster.kill(edge);
+
+        cluster.runWithoutCommit();
+        assertEquals(DEVICES - 17, leader.metrics.sessionsOnline.get()); // slices of 1, 8 and 8
+
+        cluster.run();
+        assertEquals(DEVICES, leader.metrics.wills.sum());
+    }
+
+    @Test
+    void stalledWillsDoNotHoldUpTheOthers() {
+        connect(DEVICES);
+        cluster.run();
+        cluster.kill(edge);
+        cluster.runWithoutCommit();
+
+        cluster.clock.advanceMillis(2_000);
+        cluster.runWithoutCommit();
+
+        assertEquals(DEVICES - 33, leader.metrics.sessionsOnline.get());
+    }
+
     private List<TestConnection> failOverWhileTheEdgeIsStalled() {
         List<TestConnection> fleet = connect(DEVICES);
         cluster.run();

@@ -101,6 +101,7 @@ final class TestNode {
                         leaders,
                         shards,
                         cluster,
+                        () -> false,
                         CONNECT_MILLIS,
                         firstNumber,
                         LaneId.ONLY);
