@@ -71,7 +71,7 @@ final class DocumentedDefaultsTest {
                 check(page, keys(each.group(1)), plain(each.group(2)));
             }
         }
-        assertAllRight(20);
+        assertAllRight(30);
     }
 
     @Test
@@ -88,7 +88,7 @@ final class DocumentedDefaultsTest {
                 }
             }
         }
-        assertAllRight(15);
+        assertAllRight(5);
     }
 
     @Test

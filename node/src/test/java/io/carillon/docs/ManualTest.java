@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps links, the index, quoted log lines and runbooks consistent with the repository. */
@@ -78,6 +79,7 @@ final class ManualTest {
             strings = {
                 "offline",
                 "quorum",
+                "high availability",
                 "backpressure",
                 "persistent session",
                 "last will",
@@ -113,9 +115,14 @@ final class ManualTest {
                         .toList());
     }
 
-    @Test
-    void quotedLogLinesExistInTheSource() throws IOException {
-        String section = Manual.read("troubleshooting.md").split("\n## Log lines\n", 2)[1];
+    @ParameterizedTest
+    @CsvSource({
+        "troubleshooting.md, Log lines",
+        "cluster.md, Failure detection",
+        "backpressure.md, Slow consumers"
+    })
+    void quotedLogLinesExistInTheSource(String page, String heading) throws IOException {
+        String section = Manual.read(page).split("\n## " + heading + "\n", 2)[1];
         List<String> missing =
                 new ArrayList<>(find("(?m)^\\| `([^`]+)`", section.replace("…", "{}")));
         assertFalse(missing.isEmpty());
