@@ -33,10 +33,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -116,8 +114,9 @@ final class MetricsPage {
         return INTRODUCTION
                 + section("Node metrics", families().stream().filter(ofCluster.negate()))
                 + section("Cluster metrics", families().stream().filter(ofCluster))
-                + section("JVM and process metrics", ofJava().stream())
-                + "\n"
+                + "\n## JVM and process metrics\nThese are Micrometer's standard metrics:\n"
+                + ofJava()
+                + ".\n\n"
                 + "`jvm_gc_pause_seconds` and `jvm_gc_concurrent_phase_time_seconds` follow with"
                 + " the first collection.\n";
     }
@@ -139,32 +138,15 @@ final class MetricsPage {
     }
 
     /** Those of the libraries, as a page shows them. */
-    private static List<Family> ofJava() {
-        List<Family> families = new ArrayList<>();
+    private static String ofJava() {
         try (PrometheusPage page = new PrometheusPage(BrokerMetrics.builder().build(), "n", "v")) {
-            String text = page.text();
-            Matcher each = Pattern.compile("# HELP (\\S+) (.*)\n# TYPE \\S+ (\\S+)").matcher(text);
-            while (each.find()) {
-                String name = each.group(1);
-                if (!name.startsWith("carillon_") && !SEEN_LATER.test(name)) {
-                    families.add(
-                            new Family(name, each.group(3), labels(name, text), each.group(2)));
-                }
-            }
+            return Pattern.compile("# TYPE (\\S+)")
+                    .matcher(page.text())
+                    .results()
+                    .map(match -> match.group(1))
+                    .filter(name -> !name.startsWith("carillon_") && !SEEN_LATER.test(name))
+                    .map("`%s`"::formatted)
+                    .collect(joining(",\n"));
         }
-        return families;
-    }
-
-    private static List<String> labels(String name, String text) {
-        TreeSet<String> labels = new TreeSet<>();
-        Matcher series = Pattern.compile("(?m)^" + name + "\\{(.*)}").matcher(text);
-        while (series.find()) {
-            Matcher label = Pattern.compile("(\\w+)=\"").matcher(series.group(1));
-            while (label.find()) {
-                labels.add(label.group(1));
-            }
-        }
-        labels.remove("node");
-        return List.copyOf(labels);
     }
 }

@@ -6,8 +6,10 @@ import static java.util.stream.Collectors.toList;
 
 import io.carillon.generated.GeneratedFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,6 +48,8 @@ final class CommandReferenceTest {
             %s```
             """;
 
+    private final Map<String, String> sectionByForm = new HashMap<>();
+
     @Test
     void thePageIsUpToDate() throws IOException {
         try (Carillonctl root = new Carillonctl(Map.of())) {
@@ -56,7 +60,7 @@ final class CommandReferenceTest {
         }
     }
 
-    private static String page(CommandSpec root) {
+    private String page(CommandSpec root) {
         Collection<OptionSpec> common = commonOptions(root);
         List<String> described = common.stream().map(CommandReferenceTest::text).toList();
         Help help = help(root);
@@ -84,15 +88,29 @@ final class CommandReferenceTest {
         return byName.values();
     }
 
-    private static String section(CommandSpec command, List<String> described) {
-        return "\n## %s\n```\n%s%s```\n"
-                .formatted(
-                        command.name(),
-                        isGroup(command) ? help(command).description() + "\n" : "",
-                        tree(command)
-                                .filter(each -> !isGroup(each))
-                                .map(each -> entry(each, described))
-                                .collect(joining("\n")));
+    /** A command that an earlier section has in the same form is only named. */
+    private String section(CommandSpec command, List<String> described) {
+        List<String> entries = new ArrayList<>();
+        Map<String, List<String>> repeated = new TreeMap<>();
+        if (isGroup(command)) {
+            entries.add(help(command).description());
+        }
+        for (CommandSpec each : tree(command).filter(spec -> !isGroup(spec)).toList()) {
+            String entry = entry(each, described);
+            String form = entry.substring(command.name().length()).replaceAll("\\s+", " ");
+            String earlier = sectionByForm.putIfAbsent(form, command.name());
+            if (earlier == null) {
+                entries.add(entry);
+            } else {
+                repeated.computeIfAbsent(earlier, _ -> new ArrayList<>())
+                        .add(each.qualifiedName().split(" ", 3)[2]);
+            }
+        }
+        repeated.forEach(
+                (section, names) ->
+                        entries.add(
+                                "As for %s: %s\n".formatted(section, String.join(", ", names))));
+        return "\n## %s\n```\n%s```\n".formatted(command.name(), String.join("\n", entries));
     }
 
     private static String entry(CommandSpec command, List<String> described) {
