@@ -41,14 +41,16 @@ COPY docker/health docker/hello /opt/carillon/bin/
 COPY docker/carillon.yaml /etc/carillon/carillon.yaml
 # What Java keeps for faster starts belongs to this Java, this folder and these options: so it is made here.
 # Under emulation a cluster may not come up in time.
+# A console outside the container needs admin.tokens; with this empty file, only API tokens log in.
 RUN { carillon --make-aot cluster || carillon --make-aot || echo "continuing without an AOT cache"; } \
     && carillonctl --help >/dev/null \
+    && install -m 440 -o 10001 /dev/null /opt/carillon/admin-tokens \
     && mkdir /var/lib/carillon \
     && chown 10001:10001 /var/lib/carillon
 USER 10001:10001
 WORKDIR /var/lib/carillon
 VOLUME /var/lib/carillon
-EXPOSE 1883 8083 9464
+EXPOSE 1883 8083 8480 9464
 # The first start on a full disk may read for minutes; a cluster waits for a majority.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5m CMD ["health", "/health/ready"]
 # The launcher replaces itself by Java, which gets the signals.

@@ -5,6 +5,7 @@
 #   until podman exec carillon_n1_1 health; do sleep 1; done
 #   podman-compose -p carillon -f docker/compose.yaml down -t 40
 # MQTT is then at ports 1883, 1884 and 1885, Grafana at http://localhost:3000, Prometheus at 9090.
+# The console is at http://localhost:8480; `carillonctl token issue console admin` in a node prints a login token.
 # For evaluation only: anonymous clients are accepted, so the ports are published on this machine only.
 name: carillon
 
@@ -14,6 +15,7 @@ x-node: &node
   restart: unless-stopped
   # Longer than node.shutdownTimeout, so that a node can transfer its shard leadership.
   stop_grace_period: 40s
+  env_file: [console.env]
   mem_limit: 1g
   read_only: true
   tmpfs: [/tmp]
@@ -34,7 +36,7 @@ services:
       CARILLON_NODE_NAME: n1
       CARILLON_CLUSTER_BIND: n1:5701
       CARILLON_CLUSTER_PEERBIND: n1:7701
-    ports: ["127.0.0.1:1883:1883", "127.0.0.1:8083:8083", "127.0.0.1:9464:9464"]
+    ports: ["127.0.0.1:1883:1883", "127.0.0.1:8083:8083", "127.0.0.1:8480:8480", "127.0.0.1:9464:9464"]
     volumes: ["n1:/var/lib/carillon"]
   n2:
     <<: *node
@@ -43,7 +45,7 @@ services:
       CARILLON_NODE_NAME: n2
       CARILLON_CLUSTER_BIND: n2:5701
       CARILLON_CLUSTER_PEERBIND: n2:7701
-    ports: ["127.0.0.1:1884:1883", "127.0.0.1:8084:8083", "127.0.0.1:9465:9464"]
+    ports: ["127.0.0.1:1884:1883", "127.0.0.1:8084:8083", "127.0.0.1:8481:8480", "127.0.0.1:9465:9464"]
     volumes: ["n2:/var/lib/carillon"]
   n3:
     <<: *node
@@ -52,7 +54,7 @@ services:
       CARILLON_NODE_NAME: n3
       CARILLON_CLUSTER_BIND: n3:5701
       CARILLON_CLUSTER_PEERBIND: n3:7701
-    ports: ["127.0.0.1:1885:1883", "127.0.0.1:8085:8083", "127.0.0.1:9466:9464"]
+    ports: ["127.0.0.1:1885:1883", "127.0.0.1:8085:8083", "127.0.0.1:8482:8480", "127.0.0.1:9466:9464"]
     volumes: ["n3:/var/lib/carillon"]
 
   # Images are named with their registry: podman assumes none.

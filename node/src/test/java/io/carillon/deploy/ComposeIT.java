@@ -10,12 +10,15 @@ import io.carillon.config.node.NodeKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docker/compose.yaml}: its nodes accept what they are told, and look for each other. */
 final class ComposeIT {
@@ -46,6 +49,28 @@ final class ComposeIT {
         }
         assertEquals(Set.of("n1:5701", "n2:5701", "n3:5701"), nodes);
         assertEquals(nodes, seeds);
+    }
+
+    @Test
+    void theConsoleIsPublishedOnLoopback(@TempDir Path image) throws Exception {
+        Map<String, String> environment = new HashMap<>();
+        Files.readAllLines(FOLDER.resolve("console.env")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("=", 2))
+                .forEach(pair -> environment.put(pair[0], pair[1]));
+        String tokens =
+                environment.put(
+                        "CARILLON_ADMIN_TOKENS",
+                        Files.createFile(image.resolve("tokens")).toString());
+        assertTrue(Files.readString(FOLDER.resolve("Dockerfile")).contains("/dev/null " + tokens));
+        CarillonConfig config =
+                new ConfigReader(environment, "n1")
+                        .read(Optional.of(FOLDER.resolve("carillon.yaml")), List.of())
+                        .config();
+        assertEquals("0.0.0.0:8480", config.admin().http().orElseThrow().bind().toString());
+        Map<String, Object> node = Objects.requireNonNull(services().get("n1"));
+        assertEquals(List.of("console.env"), node.get("env_file"));
+        assertTrue(String.valueOf(node.get("ports")).contains("127.0.0.1:8480:8480"));
     }
 
     /** Podman, unlike Docker, looks for an image in no registry unless its name has one. */
