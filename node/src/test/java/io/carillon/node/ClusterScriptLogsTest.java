@@ -2,9 +2,12 @@ package io.carillon.node;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +28,7 @@ final class ClusterScriptLogsTest {
             """
             #!/bin/sh
             echo "run $RUN"
+            echo "$@"
             echo 'carillon ready in 1 ms'
             exec sleep 60
             """;
@@ -55,11 +59,16 @@ final class ClusterScriptLogsTest {
                 output(2).contains("carillon-cluster: nodes that have their data in nodes are"),
                 output(2));
         assertTrue(log("n1.log").startsWith("run 1\n"), log("n1.log"));
+        assertFalse(log("n1.log").contains("admin.http.bind"), log("n1.log"));
+        assertTrue(log("n2.log").contains("admin.http.bind=127.0.12.1:8481"), log("n2.log"));
         first.destroy();
         assertEquals(0, exitStatus(first), output(1));
 
-        Process third = run(3);
-        awaitOutput(third, 3, "carillon-cluster ready");
+        try (var _ = new ServerSocket(8481, 1, InetAddress.getByName("127.0.12.1"))) {
+            Process third = run(3);
+            awaitOutput(third, 3, "carillon-cluster ready");
+        }
+        assertTrue(log("n2.log").contains("admin.http.bind=127.0.12.1:0"), log("n2.log"));
         assertTrue(log("n2.log").startsWith("run 3\n"), log("n2.log"));
         assertTrue(log("n2.log.1").startsWith("run 1\n"), log("n2.log.1"));
     }
@@ -69,6 +78,8 @@ final class ClusterScriptLogsTest {
                 new ProcessBuilder(
                                 "bash",
                                 "bin/carillon-cluster",
+                                "--host",
+                                "127.0.12.1",
                                 "--nodes",
                                 "2",
                                 "--base-dir",
