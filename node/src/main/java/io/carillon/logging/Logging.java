@@ -61,6 +61,7 @@ public final class Logging implements AutoCloseable {
         LineQueue queue = new LineQueue(System::nanoTime);
         queue.setContext(context);
         queue.addAppender(console);
+        queue.addFilter(new FailoverNoise(context));
         queue.start();
 
         Level level =

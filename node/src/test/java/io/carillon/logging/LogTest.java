@@ -9,6 +9,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.spi.FilterReply;
+import com.hazelcast.core.MemberLeftException;
 import com.hazelcast.internal.cluster.ClusterService;
 import com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager;
 import com.hazelcast.internal.partition.InternalPartitionService;
@@ -138,6 +140,31 @@ final class LogTest {
                         context, new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR))) {
             assertFalse(context.getLogger("com.hazelcast.core").isWarnEnabled());
         }
+    }
+
+    @Test
+    void hazelcastsErrorsAboutAFailoverAreShownOnlyOnRequest() {
+        try (Logging _ =
+                Logging.start(
+                        context, new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.INFO))) {
+            assertFalse(isShown("com.hazelcast.spi", "Not Member! this: a", new Exception()));
+            assertFalse(
+                    isShown(
+                            "com.hazelcast.spi",
+                            "Failed migration",
+                            new Exception(new MemberLeftException())));
+            assertTrue(isShown("com.hazelcast.spi", "Failed migration", new OutOfMemoryError()));
+            assertTrue(isShown("io.carillon.net", "Not Member!", new MemberLeftException()));
+            context.getLogger("com.hazelcast").setLevel(Level.INFO);
+            assertTrue(isShown("com.hazelcast.spi", "Not Member! this: a", new Exception()));
+        }
+    }
+
+    private boolean isShown(String logger, String message, Throwable cause) {
+        var event =
+                new LoggingEvent("", context.getLogger(logger), Level.ERROR, message, cause, null);
+        return context.getLogger("ROOT").iteratorForAppenders().next().getFilterChainDecision(event)
+                != FilterReply.DENY;
     }
 
     /** Nothing but our own set-up is used, even before the configuration is read. */

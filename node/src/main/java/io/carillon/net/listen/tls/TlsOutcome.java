@@ -145,6 +145,8 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
             cause = cause.getCause();
         }
         String message = cause.getMessage();
-        return message == null ? cause.getClass().getSimpleName() : message;
+        return message == null
+                ? cause.getClass().getSimpleName()
+                : HandshakeErrors.explain(message);
     }
 }
