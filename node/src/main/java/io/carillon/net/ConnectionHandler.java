@@ -100,7 +100,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         } else if (connection != null && event instanceof StalledSockets.Evicted) {
             connection.close(
                     ReasonCode.QUOTA_EXCEEDED,
-                    "it was slow to send CONNECT while mqtt.maxConnections is reached");
+                    "the client was slow to send CONNECT, and the node has reached mqtt.maxConnections");
         }
         context.fireUserEventTriggered(event);
     }

@@ -353,7 +353,9 @@ public final class Inbound {
                         row.picks());
         exchange.retry = true;
         exchange.outcome =
-                row.lacking() ? null : new Dropped("a full queue dropped its first transmission");
+                row.lacking()
+                        ? null
+                        : new Dropped("a full queue dropped this message when it was first sent");
         open(exchange);
         return exchange;
     }

@@ -88,7 +88,8 @@ public final class OutcomeCodes {
                             Objects.requireNonNullElse(cause, "the queue of a sink is full"));
             default ->
                     Reason.UNAVAILABLE.because(
-                            Objects.requireNonNullElse(cause, "another node could not store it"));
+                            Objects.requireNonNullElse(
+                                    cause, "another node could not store the message"));
         };
     }
 }

@@ -54,9 +54,10 @@ final class PublishIntake {
     private static final Purpose MATCHING = new Purpose.Matching();
     private static final Purpose RETAINING = new Purpose.Retaining();
     private static final PublishOutcome REJECTED_BEFORE =
-            Reason.OVERLOADED.because("there was no room for its first transmission");
+            Reason.OVERLOADED.because("a queue or store was full when this message was first sent");
 
-    private static final String FENCED = "an earlier message of its publisher was rejected";
+    private static final String FENCED =
+            "an earlier message from this client was rejected; resend them in order";
 
     /** The fence of messages that could not wait. Those that are waiting came before them. */
     private static final String BACKLOG = "!backlog";

@@ -310,7 +310,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     private static void ledElsewhere(ClientChannel channel) {
         channel.refused(
                 ReasonCode.USE_ANOTHER_SERVER,
-                "this node does not lead the shard of the client id");
+                "this node is not the leader of the session's shard; try again later");
     }
 
     /**

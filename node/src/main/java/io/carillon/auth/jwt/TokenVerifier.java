@@ -209,7 +209,7 @@ public final class TokenVerifier implements Reloadable, AutoCloseable {
             return cache.status().failure() == null
                     ? new Verdict.Invalid(
                             "its token is signed by an unknown key " + header.getKeyID())
-                    : new Verdict.Unavailable("the keys to verify its token are unavailable");
+                    : new Verdict.Unavailable("the token issuer's signing keys are unavailable");
         }
         try {
             for (Key key : candidates) {

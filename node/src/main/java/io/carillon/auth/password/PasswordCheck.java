@@ -148,7 +148,7 @@ public final class PasswordCheck implements CredentialCheck {
         } catch (RuntimeException e) {
             LOG.error("the password of {} could not be checked", name, e);
             return Optional.of(
-                    new Refused(ReasonCode.UNSPECIFIED_ERROR, "its password can't be checked"));
+                    new Refused(ReasonCode.UNSPECIFIED_ERROR, "the password cannot be checked"));
         }
     }
 

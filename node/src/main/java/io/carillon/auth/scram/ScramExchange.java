@@ -93,7 +93,8 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
         String header = before.first().header();
         if (!last.binding().equals(Base64.getEncoder().encodeToString(header.getBytes(UTF_8)))
                 || !last.nonce().equals(before.nonce())) {
-            throw new ScramText.Malformed("SCRAM expects header and nonce as they were");
+            throw new ScramText.Malformed(
+                    "the SCRAM header or nonce differs from the first message");
         }
         String user = before.first().user();
         // Again: many may have got their challenges before the first of them failed.

@@ -48,7 +48,7 @@ public enum Malformation {
     CONNECT_RESERVED_FLAG(MALFORMED_PACKET, "the reserved bit of the connect flags is set"),
     WILL_FLAGS_WITHOUT_WILL(MALFORMED_PACKET, "will QoS or will retain is set without a will"),
     WILL_QOS_3(MALFORMED_PACKET, "the will QoS is 3"),
-    PASSWORD_WITHOUT_USER_NAME(MALFORMED_PACKET, "before 5.0 a password needs a user name"),
+    PASSWORD_WITHOUT_USER_NAME(MALFORMED_PACKET, "in MQTT 3.x a password requires a user name"),
     CLIENT_ID_TOO_LONG(CLIENT_IDENTIFIER_NOT_VALID, "the client ID is too long"),
     CLIENT_ID_MISSING(CLIENT_IDENTIFIER_NOT_VALID, "an empty client ID requires a clean session"),
     CONNACK_RESERVED_FLAGS(MALFORMED_PACKET, "a reserved bit of the acknowledge flags is set"),

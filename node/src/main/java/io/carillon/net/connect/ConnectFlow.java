@@ -268,7 +268,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         // The timer of an open connection would leave it a moment to publish.
         if (hasPassed(identity.grant().expiry())
                 || hasPassed(ClientCertificate.end(connection.channel()))) {
-            connection.close(ReasonCode.NOT_AUTHORIZED, "its credentials have expired");
+            connection.close(ReasonCode.NOT_AUTHORIZED, "the client's credentials have expired");
             return;
         }
         AccessDecision permission = broker.access().whyConnect(identity);

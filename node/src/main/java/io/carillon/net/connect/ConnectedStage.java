@@ -266,7 +266,8 @@ public final class ConnectedStage implements Stage {
             // [MQTT-3.1.0-2] [MQTT3-3.1.0-2]
             case Connect _, Connack _, Suback _, Unsuback _, Pingresp _ ->
                     throw new ProtocolViolation(
-                            ReasonCode.PROTOCOL_ERROR, packet.name() + " on an open connection");
+                            ReasonCode.PROTOCOL_ERROR,
+                            packet.name() + " is not allowed from a connected client");
         }
     }
 

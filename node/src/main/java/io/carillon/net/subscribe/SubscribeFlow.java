@@ -72,7 +72,7 @@ public final class SubscribeFlow {
         if (packet.identifier() != 0 && !broker.limits().subscriptionIdentifiers()) {
             throw new ProtocolViolation(
                     ReasonCode.SUBSCRIPTION_IDENTIFIERS_NOT_SUPPORTED,
-                    "SUBSCRIBE with a subscription identifier");
+                    "subscription identifiers are disabled (mqtt.subscriptionIdentifiers)");
         }
         List<SubscribeCommand.Item> items =
                 packet.requests().stream()
@@ -156,7 +156,8 @@ public final class SubscribeFlow {
         if (filter.isShared() && options.noLocal()) {
             // [MQTT-3.8.3-4]
             throw new ProtocolViolation(
-                    ReasonCode.PROTOCOL_ERROR, "no local on the shared subscription " + filter);
+                    ReasonCode.PROTOCOL_ERROR,
+                    "No Local is not allowed on the shared subscription " + filter);
         }
         if (filter.isShared() && !broker.limits().sharedSubscriptions()) {
             return unsupported(

@@ -101,7 +101,10 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
     private void detached(PublishOutcome outcome) {
         if (outcome == NOT_LEADER) {
-            listener.refused(this, ReasonCode.USE_ANOTHER_SERVER, "the shard is led elsewhere");
+            listener.refused(
+                    this,
+                    ReasonCode.USE_ANOTHER_SERVER,
+                    "the session's shard has a new leader; reconnect");
         } else {
             listener.detached(this);
         }

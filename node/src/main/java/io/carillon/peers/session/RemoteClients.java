@@ -176,7 +176,9 @@ final class RemoteClients {
 
     private static Refused unknown(long number) {
         return new Refused(
-                number, ReasonCode.USE_ANOTHER_SERVER, "the connection is not known to this node");
+                number,
+                ReasonCode.USE_ANOTHER_SERVER,
+                "the session's shard leader has no record of this connection; reconnect");
     }
 
     /** The node is out of reach: its connections are told nothing more. These are they. */

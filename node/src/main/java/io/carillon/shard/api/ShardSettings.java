@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
  * @param retainedBytesMax their bytes
  * @param waitingMax messages of one shard that may wait for the disk before new ones are refused
  * @param reattachMillis how long a new leader waits for the nodes to announce their connections
- *     before it takes those it doesn't hear of for broken; 0 on a node that stands alone, where
- *     none outlives the leader
+ *     before it presumes the others lost; 0 on a node that stands alone, where none outlives the
+ *     leader
  * @param ownQueues the limits of sinks and bridges
  * @param memoryShare messages that are in memory: read ahead for clients, read for several of them,
  *     or waiting for room on the disk, each

@@ -11,7 +11,7 @@ import io.carillon.session.PublishOutcome.Reason;
  */
 public record SharedSettings(long backlogMax, long offlineMillis) {
     public static final PublishOutcome NO_ROOM =
-            Reason.OVERLOADED.because("the member has no room for a handover");
+            Reason.OVERLOADED.because("the queue of the shared subscription's member is full");
 
     public static final SharedSettings OFF = new SharedSettings(0, 0);
 

@@ -43,8 +43,8 @@ public final class Attachments {
     static final String TAKEN_OVER = "another connection uses this client id";
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
-    private static final String TAKEN_FOR_BROKEN =
-            "the cluster has taken this connection for broken; connect again";
+    private static final String PRESUMED_LOST =
+            "the cluster lost contact with this connection and considers it closed; reconnect";
 
     private final ShardContext shard;
     private final Sessions sessions;
@@ -115,7 +115,7 @@ public final class Attachments {
         SessionRow own = row != null && row.isOf(request.caller()) ? row : null;
         boolean ended = own != null ? !own.live() : sessions.isSpent(request.caller());
         if (ended) { // its will may be published: it does not come back
-            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, TAKEN_FOR_BROKEN);
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, PRESUMED_LOST);
             return;
         }
         boolean repeated = own != null || client != null && isTransientRetry(client, request);
@@ -431,7 +431,7 @@ public final class Attachments {
             request.channel()
                     .close(
                             replaced ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.UNSPECIFIED_ERROR,
-                            replaced ? TAKEN_OVER : TAKEN_FOR_BROKEN);
+                            replaced ? TAKEN_OVER : PRESUMED_LOST);
             return;
         }
         Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);

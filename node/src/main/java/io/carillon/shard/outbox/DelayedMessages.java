@@ -76,7 +76,7 @@ public final class DelayedMessages {
     public PublishOutcome add(Publication publication) {
         DelayedTopic topic = DelayedTopic.parse(publication.message().topic());
         if (topic == null) {
-            return new Invalid("the delay is invalid");
+            return new Invalid("the delay in the $delayed/ topic is invalid");
         }
         PendingMessage row = pending(publication, topic);
         if (!quota.admits(row)) {

@@ -162,7 +162,7 @@ public final class QueueWriter {
                 });
         PublishOutcome before =
                 rejections.contains(sequence, Rejections.dropped(via))
-                        ? new Dropped("a full queue dropped its first transmission")
+                        ? new Dropped("a full queue dropped this message when it was first sent")
                         : STORED;
         if (lacking.isEmpty()) {
             shard.metrics().duplicates.increment();

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public final class StalePublishFilter {
     public static final PublishOutcome SUPERSEDED =
-            Reason.UNAVAILABLE.because("its publisher has a newer connection");
+            Reason.UNAVAILABLE.because("the publisher has reconnected since it sent this message");
 
     private static final int PUBLISHERS_MAX = 4_096;
 

@@ -356,7 +356,7 @@ public final class Journal {
     /** Why no more is taken, for people. */
     public String refusal() {
         if (paused) {
-            return "another node is about to lead the shard";
+            return "the shard's leadership is being transferred";
         }
         return leads() ? "too many writes are pending; try again later" : ShardStopped.UNAVAILABLE;
     }
