@@ -2,13 +2,13 @@ package io.carillon.config;
 
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.schema.Mapping;
-import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Setting;
 import io.carillon.config.schema.Values;
 import io.carillon.config.source.EnvironmentSource;
 import io.carillon.config.source.SetSource;
 import io.carillon.config.source.YamlSource;
+import io.carillon.text.InvisibleCharacters;
 import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -88,23 +88,10 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         Fallbacks.zone(values, environment, problems);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);
         if (!problems.isEmpty()) {
-            explainBlanks(fileName, fileText, problems);
+            InvisibleCharacters.in(fileText).hints(fileName).forEach(problems::add);
             throw new ConfigException(problems.all(), config.log().format());
         }
         return new EffectiveConfig(config, values);
-    }
-
-    /**
-     * What looks like a key and a value is one text if the blank between them is of another kind.
-     */
-    private static void explainBlanks(String fileName, String text, Problems problems) {
-        int at = text.indexOf('\u00A0');
-        if (at >= 0) {
-            long before = text.substring(0, at).chars().filter(each -> each == '\n').count();
-            problems.add(
-                    Origin.file(fileName, (int) before + 1),
-                    "has a no-break space, probably pasted from a web page; replace it with a normal space");
-        }
     }
 
     private void putAllButFile(List<String> sets, Values values, Problems problems) {

@@ -33,7 +33,7 @@ final class ReferenceFile {
             # Each key is also a command-line option and an environment variable:
             #   --set node.dataDir=/var/lib/carillon      overrides the environment and this file
             #   CARILLON_NODE_DATADIR=/var/lib/carillon   overrides this file
-            # Durations take ms, s, m, h or d. Sizes are bytes, or take KiB, MiB, GiB or TiB.
+            # Durations take ms, s, m, h or d. Sizes are bytes, binary (1.5GiB, 10Gi) or decimal (10GB).
             # Lists are YAML lists or comma-separated; use a YAML list if an item contains a comma.
             # Paths are relative to the working directory; ~/ is your home directory.
             # To validate a file:

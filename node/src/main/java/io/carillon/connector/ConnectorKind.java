@@ -113,7 +113,8 @@ public record ConnectorKind<C>(
             return Map.of(path, text.toLowerCase(Locale.ROOT));
         }
         if (!isMapping(path)) {
-            return Map.of(path, isList(path) ? Items.join(",", items) : text);
+            String portable = key(path).map(key -> key.type().portable(text)).orElse(text);
+            return Map.of(path, isList(path) ? Items.join(",", items) : portable);
         }
         Map<String, String> entries = new HashMap<>();
         for (String item : items) {

@@ -25,15 +25,15 @@ final class ProblemsTest {
                 node:
                   naem: one
                 mqtt:
-                  maxPacketSize: 2MB
+                  maxPacketSize: 2Mb
                   queue:
                     policy: drop
                 """;
         assertEquals(
                 List.of(
                         "test.yaml, line 2: unknown key 'node.naem': did you mean node.name?",
-                        "test.yaml, line 4: mqtt.maxPacketSize: '2MB' is not a size such as 64KiB,"
-                                + " 1MiB or 500 (bytes)",
+                        "test.yaml, line 4: mqtt.maxPacketSize: '2Mb' is not a size such as 64KiB,"
+                                + " 1.5GiB, 10GB or 500 (bytes)",
                         "test.yaml, line 6: mqtt.queue.policy: 'drop' is not one of reject-new,"
                                 + " drop-oldest",
                         "environment CARILLON_NODE_DATA_DIR: matches no key: did you mean CARILLON_NODE_DATADIR?",
@@ -95,6 +95,7 @@ final class ProblemsTest {
                 "mqtt.connectTimeout=999999999999999999d | is not from 100ms to 10m",
                 "sys.interval=soon     | nor the word off",
                 "storage.fsync=never   | is not always, os or an interval",
+                "mqtt.maxQos=1\u200B | '1<U+200B zero width space>' is not a whole number",
                 "mqtt.maxQos=3         | '3' is not from 0 to 2",
                 "mqtt.maxQos=two       | 'two' is not a whole number",
                 "node.name=a b         | is not a node name",

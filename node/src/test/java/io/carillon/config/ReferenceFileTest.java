@@ -34,7 +34,7 @@ final class ReferenceFileTest {
                         # Configuration reference
 
                         [Configuration](configuration.md) explains how to set these keys. `NAME` is a name of your choice.
-                        Durations take `ms`, `s`, `m`, `h` or `d`. Sizes are bytes, or take `KiB`, `MiB`, `GiB` or `TiB`.
+                        Durations take `ms`, `s`, `m`, `h` or `d`. Sizes are bytes, powers of 1,024 (`64KiB`, `1.5GiB`, `10Gi`) or powers of 1,000 (`500kB`, `10GB`, `1T`).
                         """);
         for (Section section : CarillonConfig.KEYS.sections()) {
             page.append("\n## %s\n%s\n".formatted(section.name(), section.comment()));

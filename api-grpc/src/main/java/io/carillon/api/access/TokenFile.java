@@ -1,5 +1,6 @@
 package io.carillon.api.access;
 
+import io.carillon.text.InvisibleCharacters;
 import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -133,7 +134,8 @@ public final class TokenFile {
                                 + ", line "
                                 + number
                                 + ": expected NAME ROLE DIGEST, with the role read, operate or"
-                                + " admin and the token's SHA-256 in 64 hexadecimal digits");
+                                + " admin and the token's SHA-256 in 64 hexadecimal digits"
+                                + InvisibleCharacters.hintFor(line));
             }
             holders.put(
                     matcher.group(3).toLowerCase(Locale.ROOT),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataRow;
+import io.carillon.text.InvisibleCharacters;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +77,12 @@ public final class Users {
                     }
                 }
             } catch (PasswordFileException e) {
-                throw new PasswordFileException("line " + number + ": " + e.getMessage());
+                throw new PasswordFileException(
+                        "line "
+                                + number
+                                + ": "
+                                + e.getMessage()
+                                + InvisibleCharacters.hintFor(each));
             }
         }
         SortedMap<String, User> users = new TreeMap<>(MetadataRow.KEY_ORDER);

@@ -2,6 +2,7 @@ package io.carillon.config.schema;
 
 import io.carillon.address.Network;
 import io.carillon.text.HomePath;
+import io.carillon.text.InvisibleCharacters;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -298,6 +299,6 @@ public final class Types {
     public static String quote(String text) {
         String masked = Masking.rejected(text.substring(0, Math.min(text.length(), 2_000)));
         String shown = masked.length() > 80 ? masked.substring(0, 80) + "…" : masked;
-        return "'" + shown.replaceAll("\\p{Cc}", "?") + "'";
+        return "'" + InvisibleCharacters.reveal(shown).replaceAll("\\p{Cc}", "?") + "'";
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.config.schema;
 
 import static io.carillon.config.schema.Types.quote;
 
+import io.carillon.text.ByteSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,9 @@ public final class Units {
 
     private Units() {}
 
-    /** A size in bytes: digits alone, or with KiB, MiB, GiB or TiB. */
+    /** A size in bytes, as {@link ByteSize} reads it. */
     public static ValueType<Long> bytes(String min, String max) {
-        return new Quantity(BYTES, "a size such as 64KiB, 1MiB or 500 (bytes)", min, max);
+        return new Size(new Quantity(BYTES, ByteSize.FORM, min, max));
     }
 
     /** A duration in milliseconds: digits with ms, s, m, h or d, or {@code 0}. */
@@ -85,6 +86,11 @@ public final class Units {
             }
 
             @Override
+            public String portable(String text) {
+                return type.portable(text);
+            }
+
+            @Override
             public List<String> takes() {
                 return Stream.concat(Stream.of(word), type.takes().stream()).toList();
             }
@@ -102,6 +108,11 @@ public final class Units {
             @Override
             public String format(Integer value) {
                 return type.format(value.longValue());
+            }
+
+            @Override
+            public String portable(String text) {
+                return type.portable(text);
             }
 
             @Override
@@ -123,12 +134,54 @@ public final class Units {
         return value;
     }
 
+    /** Reads every spelling of a size, and writes whole binary units. */
+    private record Size(Quantity binary) implements ValueType<Long> {
+        @Override
+        public Long parse(String text) throws InvalidValue {
+            return binary.inRange(
+                    text,
+                    ByteSize.parse(text)
+                            .orElseThrow(
+                                    () ->
+                                            new InvalidValue(
+                                                    quote(text) + " is not " + ByteSize.FORM)));
+        }
+
+        @Override
+        public String format(Long value) {
+            return binary.format(value);
+        }
+
+        @Override
+        public String portable(String text) {
+            Matcher whole = WITH_UNIT.matcher(text);
+            if (whole.matches() && BYTES.containsKey(whole.group(2))) {
+                return text;
+            }
+            try {
+                long bytes = parse(text);
+                // 10GB is easier to recognize as 10000000000 than as 9765625KiB.
+                return text.contains("i") ? format(bytes) : Long.toString(bytes);
+            } catch (InvalidValue _) {
+                return text; // validation reports it as it was written
+            }
+        }
+
+        @Override
+        public List<String> takes() {
+            return binary.takes();
+        }
+    }
+
     /** A number of units with bounds. */
     private record Quantity(Map<String, Long> units, String form, String min, String max)
             implements ValueType<Long> {
         @Override
         public Long parse(String text) throws InvalidValue {
-            long value = read(text);
+            return inRange(text, read(text));
+        }
+
+        long inRange(String text, long value) throws InvalidValue {
             if (value < read(min) || value > read(max)) {
                 throw new InvalidValue(quote(text) + " is not from " + min + " to " + max);
             }

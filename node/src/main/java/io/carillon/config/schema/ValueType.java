@@ -38,6 +38,11 @@ public interface ValueType<T> {
         return List.of();
     }
 
+    /** The same value in a spelling that earlier releases can read from the metadata store. */
+    default String portable(String text) {
+        return text;
+    }
+
     /** The canonical form of a text. */
     default String canonical(String text) throws InvalidValue {
         return format(parse(text));

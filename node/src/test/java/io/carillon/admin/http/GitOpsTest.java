@@ -107,6 +107,42 @@ final class GitOpsTest {
     }
 
     @Test
+    void invisibleCharactersAreNamedAsTheCause() throws IOException {
+        for (String rest :
+                List.of(
+                        "\u00A0\u00A0a: {}",
+                        "  a:\u00A0{}",
+                        "  a: {disabled: true\u00A0}",
+                        "  a:\u00A0{b: c}}")) {
+            apply(2, "line 2: has a no-break space", "users:\n" + rest);
+        }
+        apply(2, "line 1: .*U.200B zero width space", "users\u200B: {}");
+        apply(0, "1 change applied", "users: {a: {description: 10\u00A0kV}}");
+        ctl.expect(2, "user<U.00A0 no-break space>list", "user\u00A0list");
+    }
+
+    @Test
+    void sizesAreStoredInASpellingThatEarlierReleasesRead() throws IOException {
+        for (var size :
+                Map.of(
+                                "10MB",
+                                "10000000",
+                                "10Mi",
+                                "10MiB",
+                                "1.5MiB",
+                                "1536KiB",
+                                "20480KiB",
+                                "20480KiB")
+                        .entrySet()) {
+            String manifest = "streams: {s: {filter: a, maxBytes: " + size.getKey() + "}}";
+            apply(0, "1 change applied", manifest);
+            apply(0, "No changes", manifest);
+            ctl.expect("maxBytes: '?" + size.getValue(), "export");
+        }
+        apply(2, "'0.5kB' is not from 1KiB", "streams: {s: {filter: a, maxBytes: 0.5kB}}");
+    }
+
+    @Test
     void oneErrorChangesNothing() throws IOException {
         String empty = export("yaml");
         apply(

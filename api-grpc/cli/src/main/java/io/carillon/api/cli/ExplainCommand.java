@@ -50,7 +50,12 @@ final class ExplainCommand implements Callable<Integer> {
             description = "0, 1 or 2 (1).")
     int qos;
 
-    @Option(names = "--bytes", paramLabel = "N", defaultValue = "0", description = "Payload size.")
+    @Option(
+            names = "--bytes",
+            converter = SizeOption.class,
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Payload size.")
     long bytes;
 
     @Option(

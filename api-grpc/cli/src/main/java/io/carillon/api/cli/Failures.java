@@ -3,6 +3,7 @@ package io.carillon.api.cli;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.connect.Target;
 import io.carillon.api.cli.connect.Unanswered;
+import io.carillon.text.InvisibleCharacters;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -37,7 +38,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     public int handleParseException(ParameterException error, String[] arguments) {
         CommandLine command = error.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("carillonctl: " + error.getMessage());
+        err.println(line(String.valueOf(error.getMessage())));
         if (!UnmatchedArgumentException.printSuggestions(error, err)) {
             err.println("Try: " + command.getCommandSpec().qualifiedName() + " --help");
         }
@@ -51,7 +52,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         return switch (error) {
             case StatusRuntimeException status -> tell(status, err);
             case Problem problem -> {
-                err.println("carillonctl: " + problem.getMessage());
+                err.println(line(problem.getMessage()));
                 yield switch (problem.kind()) {
                     case FAILED -> FAILED;
                     case WRONG_ARGUMENTS -> ARGUMENTS;
@@ -86,7 +87,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
             err.println(Unanswered.nextStep(target, error));
             return NO_NODE;
         }
-        err.println("carillonctl: " + said);
+        err.println(line(said));
         return switch (status.getCode()) {
             case NOT_FOUND -> NOT_FOUND;
             case INVALID_ARGUMENT -> ARGUMENTS;
@@ -109,6 +110,11 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
             }
             default -> FAILED;
         };
+    }
+
+    /** A pasted argument may look right and still be the cause. */
+    private static String line(String error) {
+        return "carillonctl: " + InvisibleCharacters.reveal(error);
     }
 
     private static String cause(Status status, String said) {

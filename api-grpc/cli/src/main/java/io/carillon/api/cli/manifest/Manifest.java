@@ -21,7 +21,16 @@ public final class Manifest implements AutoCloseable {
             Map<String, String> environment,
             Supplier<Channel> connect,
             ApplyOptions options) {
-        JsonObject manifest = ManifestParser.read(file, environment, users::add);
+        return ManifestParser.explaining(
+                file,
+                invisible ->
+                        plan(
+                                ManifestParser.read(file, environment, invisible, users::add),
+                                connect,
+                                options));
+    }
+
+    private Plan plan(JsonObject manifest, Supplier<Channel> connect, ApplyOptions options) {
         JsonElement version = manifest.remove(Sections.VERSION);
         if (version != null && !Sections.V1.equals(version)) {
             throw Trees.invalid(

@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
+import io.carillon.text.InvisibleCharacters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -51,10 +53,13 @@ public final class ManifestParser {
     private final @Nullable BiPredicate<String, JsonElement> users;
 
     private ManifestParser(
-            String file, Reader source, @Nullable BiPredicate<String, JsonElement> users) {
+            String file,
+            Reader source,
+            InvisibleCharacters invisible,
+            @Nullable BiPredicate<String, JsonElement> users) {
         this.file = file;
         this.users = users;
-        text = new ManifestText(file, source);
+        text = new ManifestText(file, source, invisible);
         LoadSettings settings =
                 LoadSettings.builder()
                         .setCodePointLimit(Integer.MAX_VALUE)
@@ -65,12 +70,25 @@ public final class ManifestParser {
 
     /** Reads a file, or standard input for {@code -}, and resolves its secret references. */
     public static JsonObject read(String file, Map<String, String> environment) {
-        return read(file, environment, null);
+        return explaining(file, invisible -> read(file, environment, invisible, null));
+    }
+
+    /** Adds the file's invisible characters to an error in its content. */
+    static <T> T explaining(String file, Function<InvisibleCharacters, T> reading) {
+        InvisibleCharacters invisible = new InvisibleCharacters();
+        try {
+            return reading.apply(invisible);
+        } catch (Problem e) {
+            throw e.kind() == Problem.Kind.WRONG_ARGUMENTS
+                    ? Trees.invalid(invisible.explain(e.getMessage(), file))
+                    : e;
+        }
     }
 
     static JsonObject read(
             String file,
             Map<String, String> environment,
+            InvisibleCharacters invisible,
             @Nullable BiPredicate<String, JsonElement> users) {
         SecretReferences secrets = new SecretReferences(Path.of(file), environment);
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
@@ -78,6 +96,7 @@ public final class ManifestParser {
                     parse(
                             file,
                             decode(in),
+                            invisible,
                             users == null
                                     ? null
                                     : (name, user) -> {
@@ -115,13 +134,16 @@ public final class ManifestParser {
     }
 
     static JsonObject parse(String file, String text) {
-        return parse(file, new StringReader(text), null);
+        return parse(file, new StringReader(text), new InvisibleCharacters(), null);
     }
 
     static JsonObject parse(
-            String file, Reader source, @Nullable BiPredicate<String, JsonElement> users) {
+            String file,
+            Reader source,
+            InvisibleCharacters invisible,
+            @Nullable BiPredicate<String, JsonElement> users) {
         try {
-            return new ManifestParser(file, source, users).document();
+            return new ManifestParser(file, source, invisible, users).document();
         } catch (MarkedYamlEngineException e) {
             throw Trees.invalid(
                     "%s, line %d: invalid YAML: %s"

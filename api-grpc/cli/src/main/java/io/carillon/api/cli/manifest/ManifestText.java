@@ -1,5 +1,6 @@
 package io.carillon.api.cli.manifest;
 
+import io.carillon.text.InvisibleCharacters;
 import java.io.IOException;
 import java.io.Reader;
 
@@ -18,13 +19,15 @@ final class ManifestText extends Reader {
     private final String file;
     private final Reader source;
     private final StringBuilder line = new StringBuilder();
+    private final InvisibleCharacters invisible;
     private char first;
     private boolean indenting = true;
     private int openExports;
     private long position;
     private long released;
 
-    ManifestText(String file, Reader source) {
+    ManifestText(String file, Reader source, InvisibleCharacters invisible) {
+        this.invisible = invisible;
         this.file = file;
         this.source = source;
     }
@@ -52,6 +55,7 @@ final class ManifestText extends Reader {
             return count;
         }
         for (int i = offset; i < offset + count; i++) {
+            invisible.accept(buffer[i]);
             buffer[i] = inspect(buffer[i]);
         }
         position += count;

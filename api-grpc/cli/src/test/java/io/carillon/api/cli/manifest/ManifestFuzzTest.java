@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.gson.JsonObject;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.testing.Cost;
+import io.carillon.text.InvisibleCharacters;
 import java.io.StringReader;
 
 /** Any file is a tree that is exported as it was read, or a clear error. */
@@ -34,6 +35,7 @@ final class ManifestFuzzTest {
                 ManifestParser.parse(
                         "file",
                         new StringReader(text),
+                        new InvisibleCharacters(),
                         (name, user) -> users.asMap().put(name, user) == null);
         if (!users.isEmpty()) {
             tree.add(UserCalls.SECTION, users);
