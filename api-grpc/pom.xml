@@ -88,6 +88,14 @@
           <exclude>**/*.d.ts</exclude>
         </excludes>
       </resource>
+      <!-- The runbook that the console's warnings link to. -->
+      <resource>
+        <directory>../node/docs</directory>
+        <targetPath>console</targetPath>
+        <includes>
+          <include>monitoring.md</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <!-- The console's libraries, from npm by way of Maven Central: the build needs no Node.js. -->

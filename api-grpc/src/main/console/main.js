@@ -17,6 +17,7 @@ import { listeners } from './pages/listeners.js';
 import { login } from './pages/login.js';
 import { overview } from './pages/overview.js';
 import { revocations } from './pages/revocations.js';
+import { runbook } from './pages/runbook.js';
 import { sinks } from './pages/sinks.js';
 import { streamHistory, streams } from './pages/streams.js';
 import { tokens } from './pages/tokens.js';
@@ -40,6 +41,7 @@ const LOGIN = { path: 'login', title: 'Log in', open: (view) => login(view, navi
 /** @type {Page[]} */
 const PAGES = [
   HOME,
+  { path: 'runbook', title: 'Runbook', open: runbook, below: HOME.path },
   { path: 'clients', title: 'Clients', open: clients },
   { path: 'client', title: 'Client', open: client, below: 'clients' },
   { path: 'topics', title: 'Topics', open: topics },
@@ -122,7 +124,7 @@ function switchTheme() {
  */
 function frame(pages, page, view) {
   const links = pages
-    .filter((each) => !each.below)
+    .filter((each) => each.below === undefined)
     .map((each) => {
       const current = each.path === (page.below ?? page.path);
       return html`<a href="#/${each.path}" aria-current=${current ? 'page' : 'false'}>${each.title}</a>`;

@@ -33,6 +33,7 @@ export function clients(view) {
           location.hash = next;
         })}
         ${missing(pager.page)} ${list(pager.page?.clients)} ${pager.controls()}
+        <p><a href=${address('clients', { id: '$*' })}>Internal queues</a></p>
       </section>`,
   );
   pager.turn();
@@ -48,7 +49,9 @@ async function find(view, paging) {
   if (view.param('sort') === 'queue') {
     return call('ClientService/ListLargestQueues', { ...wanted, limit: paging.pageSize });
   }
-  return call('ClientService/ListClients', { ...wanted, ...paging });
+  // Their IDs begin with $, so internal queues would fill the first page.
+  const excludeInternal = !wanted.clientId && !wanted.userName;
+  return call('ClientService/ListClients', { ...wanted, excludeInternal, ...paging });
 }
 
 /** @param {Client[] | undefined} all */

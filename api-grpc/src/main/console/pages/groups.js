@@ -18,7 +18,7 @@ export function groups(view) {
   let wanted = '';
   const pager = new Pager(
     view,
-    (paging) => call('GroupService/ListGroups', { name: wanted, ...paging }),
+    (paging) => call('GroupService/ListGroups', { name: wanted, includeImplicit: true, ...paging }),
     (page) => page.groups,
   );
   const search = form('Search', [field('Group', 'name', { hint: 'substring, or plant-*' })], (get) => {
@@ -30,12 +30,13 @@ export function groups(view) {
     row(
       view.button('Edit', PUT, () => edit(group)),
       view.button(group.disabled ? 'Enable' : 'Disable', PUT, () => toggle(group)),
-      view.button('Delete', DELETE, () => remove(group)),
+      group.revision === '0' ? '' : view.button('Delete', DELETE, () => remove(group)),
     );
   /** @type {Record<string, (group: UserGroup) => unknown>} */
   const columns = {
     Group: (each) => name(each.name),
     State: (each) => (each.disabled ? badge('bad', 'disabled') : badge('good', 'enabled')),
+    Source: (each) => visible(each.sources.join(', ')),
     Description: (each) => visible(each.description),
     Users: (each) => html`<a href=${address('users', { group: each.name })}>Members</a>`,
     ACL: (each) => rulesLink({ group: each.name }, each.rules.length),
@@ -49,7 +50,7 @@ export function groups(view) {
 }
 
 /** @param {UserGroup} group */
-const unchanged = ({ revision, ...rest }) => ({ ...rest, ifRevision: revision });
+const unchanged = ({ revision, sources: _, ...rest }) => ({ ...rest, ifRevision: revision });
 
 /** @param {UserGroup} [group] */
 function edit(group) {

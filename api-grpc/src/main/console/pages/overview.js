@@ -7,6 +7,7 @@ import { ask } from '../parts/dialog.js';
 import { ago, badge, brief, bytes, count } from '../parts/format.js';
 import { section, table } from '../parts/layout.js';
 import { loopbackNotice } from '../parts/loopback.js';
+import { warningLinks } from '../parts/warning-links.js';
 import { html } from '../toolkit.js';
 
 /** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[], access?: AccessSettings, errors: string[] }} State */
@@ -66,7 +67,7 @@ const inSync = (shard, cluster) =>
 /** @param {Finding} finding */
 const warning = ({ id, severity, nodes, message, fix }) =>
   html`${severity === 'CRITICAL' ? html`<b>Critical:</b> ` : ''}${nodes.length ? `${nodes.join(', ')}: ` : ''}${message}
-    <br />Fix: ${fix} Runbook: ${id}.`;
+    <br />Fix: ${fix} ${warningLinks(id)}`;
 
 /**
  * The cluster's warnings, followed by the details that other calls report.
@@ -80,20 +81,24 @@ function problems({ cluster, shards, sinks, bridges, errors }) {
   const behind = shards.filter((each) => each.leader && hasQuorum(each) && !inSync(each, cluster)).length;
   return [
     ...cluster.warnings.map(warning),
-    unavailable && !warns('CarillonShardsWithoutQuorum') ? `Shards without quorum: ${unavailable}.` : '',
-    leaderless && !warns('CarillonShardWithoutLeader') ? `Shards without a leader: ${leaderless}.` : '',
+    unavailable && !warns('CarillonShardsWithoutQuorum')
+      ? html`Shards without quorum: ${unavailable}. ${warningLinks('CarillonShardsWithoutQuorum')}`
+      : '',
+    leaderless && !warns('CarillonShardWithoutLeader')
+      ? html`Shards without a leader: ${leaderless}. ${warningLinks('CarillonShardWithoutLeader')}`
+      : '',
     ...cluster.nodes.flatMap((node) =>
       [...(node.state === 'NOT_READY' ? [] : node.notReady), ...node.warnings, ...node.differingSettings].map(
         (text) => `${node.name}: ${text}`,
       ),
     ),
-    behind ? `Under-replicated shards: ${behind}.` : '',
+    behind ? html`Under-replicated shards: ${behind}. ${warningLinks('CarillonShardBehind')}` : '',
     ...sinks
       .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
-      .map((sink) => `Sink ${sink.name}: ${sink.problem || 'not writing'}`),
+      .map((sink) => html`<a href="#/sinks">Sink ${sink.name}</a>: ${sink.problem || 'not writing'}`),
     ...bridges
       .filter((bridge) => !bridge.connected && !bridge.paused)
-      .map((bridge) => `Bridge ${bridge.name}: ${bridge.problem || 'disconnected'}`),
+      .map((bridge) => html`<a href="#/sinks">Bridge ${bridge.name}</a>: ${bridge.problem || 'disconnected'}`),
     ...errors,
   ].filter(Boolean);
 }

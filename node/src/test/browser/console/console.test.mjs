@@ -108,6 +108,23 @@ test('clients of each kind are listed, and found by keyboard', async () => {
   await tab.getByRole('heading', { name: MARKUP }).waitFor();
 });
 
+test('internal queues are listed apart from devices', async () => {
+  const tab = await open('clients');
+  await sees(tab, 'v311');
+  assert.equal(await tab.getByText('$sink/').count(), 0);
+  await tab.getByRole('link', { name: 'Internal queues' }).click();
+  await sees(tab, '$sink/alarms/0');
+});
+
+test('a warning links to its runbook entry and its details', async () => {
+  const tab = await open('');
+  await tab.getByRole('link', { name: 'Runbook: CarillonCertificateEnds' }).first().click();
+  await sees(part(tab, 'CarillonCertificateEnds').locator('p'), /certificate/i);
+  await tab.goBack();
+  await tab.getByRole('link', { name: 'Show certificates' }).first().click();
+  await tab.waitForURL(/#\/listeners$/);
+});
+
 test('a queue shows its payloads as text, JSON and hex', async () => {
   const tab = await open(pageOf(MARKUP));
   const payloads = part(tab, 'Queue').locator('pre');

@@ -76,7 +76,7 @@ export function managementTests(plant, open) {
     await follow(tab, 'Groups');
     await press(tab, 'Add group');
     await confirm(tab, 'Save', { Name: 'presses' });
-    await follow(tab, '0 rules');
+    await follow(rowOf(tab, 'presses'), '0 rules');
     await press(tab, 'Add rule');
     await fill(tab, { Effect: ['deny'], 'Topic filters': 'recipes/#' });
     await press(tab, 'Dry run and save');

@@ -26,14 +26,21 @@ final class ConsoleFiles {
     private static final String LIVE_FOLDER = "carillon.console";
 
     private static final Pattern PATH =
-            Pattern.compile("(?:/[\\w-]+){1,4}(?:\\.\\w+)?\\.(html|js|css|svg|json)");
+            Pattern.compile("(?:/[\\w-]+){1,4}(?:\\.\\w+)?\\.(html|js|css|svg|json|md)");
     private static final Map<String, String> TYPES =
             Map.of(
-                    "html", "text/html; charset=utf-8",
-                    "js", "text/javascript; charset=utf-8",
-                    "css", "text/css; charset=utf-8",
-                    "svg", "image/svg+xml",
-                    "json", Responses.JSON);
+                    "html",
+                    "text/html; charset=utf-8",
+                    "js",
+                    "text/javascript; charset=utf-8",
+                    "css",
+                    "text/css; charset=utf-8",
+                    "svg",
+                    "image/svg+xml",
+                    "md",
+                    "text/markdown; charset=utf-8",
+                    "json",
+                    Responses.JSON);
 
     private ConsoleFiles() {}
 

@@ -60,6 +60,7 @@ final class ClientJoin {
                     case ANY, UNRECOGNIZED -> true;
                 };
         return state
+                && !(wanted.getExcludeInternal() && client.getInternal())
                 && new Glob(wanted.getUserName()).test(user)
                 && new Glob(wanted.getAddress()).test(connection.getAddress())
                 && (wanted.getNode().isEmpty() || wanted.getNode().equals(connection.getNode()))

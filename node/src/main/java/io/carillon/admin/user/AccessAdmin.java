@@ -102,7 +102,8 @@ public record AccessAdmin(
                         config.listeners().values().stream()
                                 .anyMatch(ListenerConfig::checksFingerprints)),
                 new ProviderApi(this, rules),
-                new GroupApi(rows, users.ruleWarnings()),
+                new GroupApi(
+                        rows, users.ruleWarnings(), new ImplicitGroups(rows.store(), acls.files())),
                 new AclApi(nodes, rules));
     }
 

@@ -65,7 +65,9 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                         .of(
                                 request.getRulesList(),
                                 request.getUser().isEmpty() && request.getGroup().isEmpty()));
-        if (done.getCreated() && !request.getGroup().isEmpty()) {
+        if (done.getCreated()
+                && !request.getGroup().isEmpty()
+                && !new ImplicitGroups(rows.store(), files).contains(request.getGroup())) {
             done.addWarnings(
                     "group "
                             + request.getGroup()

@@ -19,13 +19,18 @@ import io.carillon.metadata.MetadataRow;
 import io.grpc.stub.StreamObserver;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /** The gRPC service for groups. */
 final class GroupApi extends GroupServiceImplBase {
     private final GlobalRows rows;
     private final RuleWarnings warnings;
+    private final ImplicitGroups implicit;
 
-    GroupApi(GlobalRows rows, RuleWarnings warnings) {
+    GroupApi(GlobalRows rows, RuleWarnings warnings, ImplicitGroups implicit) {
+        this.implicit = implicit;
         this.warnings = warnings;
         this.rows = rows;
     }
@@ -55,21 +60,43 @@ final class GroupApi extends GroupServiceImplBase {
         Glob pattern = new Glob(request.getName());
         ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
         long bytes = 0;
-        for (MetadataRow row :
-                rows.store()
-                        .local(AccessTables.GROUPS)
-                        .tailMap(request.getPageToken(), false)
-                        .values()) {
-            if (!pattern.test(row.key())) {
+        var stored = rows.store().local(AccessTables.GROUPS);
+        Map<String, List<String>> used = request.getIncludeImplicit() ? implicit.find() : Map.of();
+        NavigableSet<String> names = new TreeSet<>(MetadataRow.KEY_ORDER);
+        names.addAll(used.keySet());
+        stored.tailMap(request.getPageToken(), false).keySet().stream()
+                .filter(pattern)
+                .limit(size + 1L)
+                .forEach(names::add);
+        for (String name : names.tailSet(request.getPageToken(), false)) {
+            if (!pattern.test(name)) {
                 continue;
             }
             if (page.getGroupsCount() == size || bytes > MergedPage.BYTES_MAX) {
                 return page.setNextPageToken(page.getGroupsList().getLast().getName()).build();
             }
-            page.addGroups(describe(row.key(), StoredGroup.decode(row.value()), row.revision()));
-            bytes += row.value().length;
+            MetadataRow row = stored.get(name);
+            UserGroup group =
+                    row == null
+                            ? describe(name, StoredGroup.EMPTY, 0)
+                            : describe(name, StoredGroup.decode(row.value()), row.revision());
+            page.addGroups(
+                    request.getIncludeImplicit()
+                            ? withSources(group, used.getOrDefault(name, List.of()))
+                            : group);
+            bytes += group.getSerializedSize();
         }
         return page.build();
+    }
+
+    private static UserGroup withSources(UserGroup group, List<String> files) {
+        UserGroup.Builder listed = group.toBuilder();
+        if (group.getRevision() != 0) {
+            listed.addSources("stored");
+        } else if (files.isEmpty()) {
+            listed.addSources("users");
+        }
+        return listed.addAllSources(files).build();
     }
 
     private UserGroup get(String name) throws Refused {
@@ -135,7 +162,11 @@ final class GroupApi extends GroupServiceImplBase {
 
     private static void require(String name, GlobalRows.Row row) throws Refused {
         if (row.value() == null) {
-            throw new Refused(Code.NOT_FOUND, "there is no group " + name);
+            throw new Refused(
+                    Code.NOT_FOUND,
+                    "there is no group "
+                            + name
+                            + " in the metadata store; carillonctl group list shows where each is defined");
         }
     }
 

@@ -7,6 +7,7 @@ import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Operation;
 import io.carillon.loop.AnyThread;
+import io.carillon.text.InvisibleCharacters;
 import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -107,6 +108,11 @@ public final class AclFile implements Authorizer {
         return rules.goByUserName();
     }
 
+    /** The groups that it declares or has rules for. */
+    public List<String> groups() {
+        return rules.groupNames().distinct().toList();
+    }
+
     public Path path() {
         return path;
     }
@@ -152,12 +158,17 @@ public final class AclFile implements Authorizer {
             throw new AclException(
                     path + " is empty, which would forbid everything; write at least one rule");
         }
-        if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
-            return YamlFile.read(name, text);
+        try {
+            if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
+                return YamlFile.read(name, text);
+            }
+            return mosquittoSemantics
+                    ? MosquittoFile.readOrdered(name, text)
+                    : MosquittoFile.read(name, text);
+        } catch (AclException e) {
+            throw new AclException(
+                    InvisibleCharacters.in(text).explain(String.valueOf(e.getMessage()), name));
         }
-        return mosquittoSemantics
-                ? MosquittoFile.readOrdered(name, text)
-                : MosquittoFile.read(name, text);
     }
 
     private static String text(Path path) throws AclException {

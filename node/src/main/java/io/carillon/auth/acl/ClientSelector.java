@@ -40,7 +40,7 @@ record ClientSelector(
         return new ClientSelector(users, clients, all, anonymous);
     }
 
-    private Set<String> writtenGroups() {
+    Set<String> writtenGroups() {
         Set<String> written = new HashSet<>(groups);
         if (written.size() > 1) {
             written.remove(Grant.UNKNOWN_GROUP);

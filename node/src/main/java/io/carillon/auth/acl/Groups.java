@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The group memberships that an ACL file declares. */
@@ -17,6 +18,10 @@ final class Groups {
                         byUser.computeIfAbsent(user, _ -> new HashSet<>()).add(group);
                     }
                 });
+    }
+
+    Stream<String> names() {
+        return byUser.values().stream().flatMap(Set::stream);
     }
 
     Subject subject(@Nullable String userName, String clientId, Set<String> tokenGroups) {

@@ -158,6 +158,13 @@ final class OrderedRules implements Policy {
     }
 
     @Override
+    public Stream<String> groupNames() {
+        return Stream.concat(
+                groups.names(),
+                rules.stream().flatMap(rule -> rule.who().writtenGroups().stream()));
+    }
+
+    @Override
     public boolean restricts(String group) {
         return rules.stream()
                 .anyMatch(rule -> !rule.allows() && rule.who().groups().contains(group));

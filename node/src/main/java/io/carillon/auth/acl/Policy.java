@@ -22,6 +22,9 @@ interface Policy {
     /** Whether a deny rule applies to the members of a group in particular. */
     boolean restricts(String group);
 
+    /** The groups that have members or rules here, with repetitions. */
+    Stream<String> groupNames();
+
     /** True if permissions depend on the client ID. */
     boolean goByClientId();
 

@@ -109,6 +109,12 @@ final class Rules implements Policy {
     }
 
     @Override
+    public Stream<String> groupNames() {
+        return Stream.concat(
+                groups.names(), all.stream().flatMap(rule -> rule.who().writtenGroups().stream()));
+    }
+
+    @Override
     public boolean restricts(String group) {
         return all.stream().anyMatch(rule -> !rule.allows() && rule.who().groups().contains(group));
     }

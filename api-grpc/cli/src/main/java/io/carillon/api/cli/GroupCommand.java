@@ -10,6 +10,8 @@ import io.carillon.api.v1.ListGroupsRequest;
 import io.carillon.api.v1.ListGroupsResponse;
 import io.carillon.api.v1.PutGroupRequest;
 import io.carillon.api.v1.UserGroup;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,14 +41,18 @@ final class GroupCommand {
                     ListGroupsResponse found =
                             listing.read(
                                     ctl,
-                                    ListGroupsRequest.newBuilder().setName(name).build(),
+                                    ListGroupsRequest.newBuilder()
+                                            .setName(name)
+                                            .setIncludeImplicit(true)
+                                            .build(),
                                     stub()::listGroups);
-                    Table table = new Table("!GROUP", ">RULES", "STATE", "DESCRIPTION");
+                    Table table = new Table("!GROUP", ">RULES", "STATE", "SOURCE", "DESCRIPTION");
                     for (UserGroup group : found.getGroupsList()) {
                         table.row(
                                 group.getName(),
                                 group.getRulesCount(),
                                 group.getDisabled() ? Cell.bad("disabled") : Cell.good("enabled"),
+                                String.join(", ", group.getSourcesList()),
                                 group.getDescription());
                     }
                     ctl.out().show(found, table);
@@ -98,12 +104,28 @@ final class GroupCommand {
     }
 
     private PutGroupRequest.Builder current(String name) {
-        UserGroup group = stub().getGroup(GetGroupRequest.newBuilder().setName(name).build());
+        UserGroup group = find(name);
         return PutGroupRequest.newBuilder()
                 .setName(name)
                 .setDescription(group.getDescription())
                 .addAllRules(group.getRulesList())
                 .setIfRevision(group.getRevision());
+    }
+
+    /** Also finds a group that only ACL files or users name. */
+    private UserGroup find(String name) {
+        try {
+            return stub().getGroup(GetGroupRequest.newBuilder().setName(name).build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            var request = ListGroupsRequest.newBuilder().setName(name).setIncludeImplicit(true);
+            return stub().listGroups(request.build()).getGroupsList().stream()
+                    .filter(group -> group.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> e);
+        }
     }
 
     private void put(PutGroupRequest.Builder group, DryRun dryRun, String outcome) {
