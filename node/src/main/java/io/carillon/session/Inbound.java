@@ -352,10 +352,7 @@ public final class Inbound {
                         new PublishSequence(session, row.number(), true),
                         row.picks());
         exchange.retry = true;
-        exchange.outcome =
-                row.lacking()
-                        ? null
-                        : new Dropped("a full queue dropped this message when it was first sent");
+        exchange.outcome = row.lacking() ? null : Dropped.AGAIN;
         open(exchange);
         return exchange;
     }

@@ -19,6 +19,15 @@ public sealed interface PublishOutcome {
     record Dropped(String cause) implements PublishOutcome {
         /** Bridges recognize this text in an acknowledgement, so it must not change. */
         public static final String NOT_RETAINED = "the retained store is full";
+
+        /** For the retransmission of a dropped message. */
+        public static final Dropped AGAIN =
+                byQueue("a queue was full when this message was first sent");
+
+        /** Rejections have the same reason code, so clients recognize a drop by this prefix. */
+        public static Dropped byQueue(String cause) {
+            return new Dropped("dropped: " + cause);
+        }
     }
 
     /** A receiver still needs it, so its publisher must keep it. Others may have it. */

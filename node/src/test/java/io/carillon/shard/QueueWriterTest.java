@@ -243,6 +243,7 @@ class QueueWriterTest {
             TestNode.TestReceipt receipt = node.publish("a", "x" + i, QoS.AT_LEAST_ONCE);
             node.run();
             assertEquals(i < 3 ? ReasonCode.SUCCESS : ReasonCode.QUOTA_EXCEEDED, receipt.outcome());
+            assertEquals(i < 3 ? null : "dropped: the queue of client c is full", receipt.cause);
         }
         assertEquals(2, node.metrics.queueFull.sum());
         assertEquals(

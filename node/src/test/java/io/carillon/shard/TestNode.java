@@ -318,12 +318,14 @@ final class TestNode {
     /** Records what a publisher is told. */
     static final class TestReceipt implements Receipt {
         private @Nullable ReasonCode outcome;
+        @Nullable String cause;
 
         @Override
         public void done(PublishOutcome told) {
             ReasonCode result = OutcomeCodes.peer(told);
             assertEquals(null, outcome, "a receipt is told once");
             outcome = result;
+            cause = told.cause();
         }
 
         @Nullable ReasonCode outcome() {

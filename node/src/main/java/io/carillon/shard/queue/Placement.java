@@ -343,7 +343,7 @@ final class Placement {
         private void droppedBy(DurableSubscriber queue) {
             if (!dropped) {
                 dropped = true;
-                include(new Dropped(isFull(queue)));
+                include(Dropped.byQueue(isFull(queue)));
             }
         }
 

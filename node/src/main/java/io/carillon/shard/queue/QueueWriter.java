@@ -161,9 +161,7 @@ public final class QueueWriter {
                     }
                 });
         PublishOutcome before =
-                rejections.contains(sequence, Rejections.dropped(via))
-                        ? new Dropped("a full queue dropped this message when it was first sent")
-                        : STORED;
+                rejections.contains(sequence, Rejections.dropped(via)) ? Dropped.AGAIN : STORED;
         if (lacking.isEmpty()) {
             shard.metrics().duplicates.increment();
             commits.tell(receipt, before);
