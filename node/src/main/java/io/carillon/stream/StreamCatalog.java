@@ -1,7 +1,6 @@
 package io.carillon.stream;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.Topic;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ public final class StreamCatalog {
 
     private final BooleanSupplier complete;
     private final BooleanSupplier consumers;
-    private final Function<String, Optional<StreamPosition>> deletedEnds;
+    private final Function<String, Optional<DeletedStream>> deletedEnds;
     private volatile List<StreamSpec> specs = List.of();
     private volatile Map<String, Long> generations = Map.of();
     private volatile @Nullable StreamStore store;
@@ -30,7 +29,7 @@ public final class StreamCatalog {
     public StreamCatalog(
             BooleanSupplier complete,
             BooleanSupplier consumers,
-            Function<String, Optional<StreamPosition>> deletedEnds) {
+            Function<String, Optional<DeletedStream>> deletedEnds) {
         this.complete = complete;
         this.consumers = consumers;
         this.deletedEnds = deletedEnds;
@@ -42,8 +41,12 @@ public final class StreamCatalog {
     }
 
     /** Where the last deleted stream of that name ended, if that is known. */
-    public Optional<StreamPosition> deletedEnd(String name) {
+    public Optional<DeletedStream> deletedEnd(String name) {
         return deletedEnds.apply(name);
+    }
+
+    int deletedNames() {
+        return generations.size();
     }
 
     /** Declarations that are never outdated. */

@@ -5,7 +5,6 @@ import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,9 @@ public final class StreamDeletions {
 
     /** A row for each name that was ever deleted. Its revision is the name's current generation. */
     public static final MetadataTable TABLE = MetadataTable.global("stream-deletions");
+
+    /** Rows stay forever and on every node, so only this many have recent topics. */
+    private static final int DETAILED_ROWS_MAX = 256;
 
     private StreamDeletions() {}
 
@@ -36,18 +38,26 @@ public final class StreamDeletions {
         if (stream == null || !catalog.allowsConsumers()) {
             return CompletableFuture.completedFuture(of(name));
         }
-        return catalog.store()
-                .resolve(stream.id(), TopicFilter.of("#"), StreamStore.LATEST)
-                .thenApply(end -> new StreamPosition(stream.id().key(), end).toString())
-                .thenApply(
-                        end -> MetadataWrite.put(TABLE, name, end.getBytes(StandardCharsets.UTF_8)))
+        CompletableFuture<RecentTopics> recent =
+                catalog.deletedNames() < DETAILED_ROWS_MAX
+                        ? RecentTopics.read(catalog.store(), stream.id())
+                        : CompletableFuture.completedFuture(RecentTopics.NONE);
+        return recent.thenCompose(topics -> withEnd(catalog.store(), stream.id(), topics))
+                .thenApply(deleted -> MetadataWrite.put(TABLE, name, deleted.encode()))
                 .exceptionally(_ -> of(name));
     }
 
-    public static Optional<StreamPosition> lastEnd(MetadataStore store, String name) {
+    /** The end is read last, so that messages that have arrived meanwhile count as unread. */
+    private static CompletableFuture<DeletedStream> withEnd(
+            StreamStore store, StreamId stream, RecentTopics topics) {
+        return store.resolve(stream, TopicFilter.of("#"), StreamStore.LATEST)
+                .thenApply(end -> new DeletedStream(new StreamPosition(stream.key(), end), topics));
+    }
+
+    public static Optional<DeletedStream> lastEnd(MetadataStore store, String name) {
         return Optional.ofNullable(store.local(TABLE).get(name))
                 .filter(row -> row.value().length > 1)
-                .map(row -> StreamPosition.parse(new String(row.value(), StandardCharsets.UTF_8)));
+                .map(row -> DeletedStream.decode(row.value()));
     }
 
     public static Map<String, Long> generations(MetadataStore store) {

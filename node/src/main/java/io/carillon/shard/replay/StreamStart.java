@@ -11,8 +11,6 @@ import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
-import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a new subscription reads a stream, and from where. */
@@ -97,9 +95,10 @@ public final class StreamStart {
                 catalog.deletedEnd(stream.name())
                         .filter(
                                 end ->
-                                        end.stream() == former.stream()
-                                                && end.offsets().length == offsets.length)
-                        .map(end -> unread(offsets, end.offsets(), topics))
+                                        end.position().stream() == former.stream()
+                                                && end.position().offsets().length
+                                                        == offsets.length)
+                        .map(end -> end.unread(offsets, topics))
                         .orElse(1L);
         return new StreamCursor(
                 stream.key(),
@@ -108,18 +107,5 @@ public final class StreamStart {
                 former.gap() + missed,
                 0,
                 former.scope());
-    }
-
-    private static long unread(long[] offsets, long[] ends, TopicFilter topics) {
-        // A reader of one topic stays at 0 in the other partitions.
-        boolean one =
-                !topics.hasWildcard()
-                        && Arrays.stream(offsets)
-                                .anyMatch(each -> each > 0 && each != StreamRead.SKIP);
-        // A reader beyond the end shows that messages arrived during the deletion.
-        return IntStream.range(0, offsets.length)
-                .filter(i -> offsets[i] != StreamRead.SKIP && (!one || offsets[i] > 0))
-                .mapToLong(i -> offsets[i] > ends[i] ? 1 : ends[i] - Math.max(0, offsets[i]))
-                .sum();
     }
 }

@@ -79,6 +79,59 @@ final class StreamGapTest {
         assertEquals(unread, reader.gaps());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "d/quiet, true, 0",
+        "+/quiet, true, 0",
+        "d/quiet, false, 0",
+        "d/quiet/#, false, 0",
+        "+/quiet, false, 2"
+    })
+    void aDeletedStreamsOtherTopicsAreNoGap(String filter, boolean connected, int unread) {
+        reader.subscribe("$stream/s/" + filter, null);
+        if (!connected) {
+            reader.disconnect();
+        }
+        for (int i = 0; i < unread; i++) {
+            bench.publish("d/quiet");
+        }
+        bench.publish(70);
+        assertEquals(unread, gapAfterDeletion(connected));
+    }
+
+    @Test
+    void aLossBehindMoreTopicsThanADeletionRecordsIsAGap() {
+        reader.subscribe("$stream/s/+/quiet", null);
+        reader.disconnect();
+        bench.publish("d/quiet");
+        for (int i = 0; i < 250; i++) {
+            bench.publish("d/" + "level/".repeat(25) + i);
+        }
+        assertTrue(gapAfterDeletion(false) > 0);
+    }
+
+    @Test
+    void aLossToRetentionIsStillAGapAfterADeletion() {
+        bench.declare(Map.of("maxAge", "3s"));
+        reader.subscribe("$stream/s/+/quiet", null);
+        reader.disconnect();
+        bench.publish("d/quiet");
+        bench.run(5_000);
+        bench.publish(70);
+        assertEquals(1, gapAfterDeletion(false));
+    }
+
+    private long gapAfterDeletion(boolean connected) {
+        bench.delete();
+        bench.declare(1 << 20);
+        bench.publish("d/quiet");
+        if (!connected) {
+            reader.connect(0);
+        }
+        bench.await(() -> !reader.received.isEmpty());
+        return reader.gaps();
+    }
+
     @Test
     void aClockThatStepsBehindTheStartTimeHidesNothing() {
         bench.run(5_000);
