@@ -283,24 +283,27 @@ class ReshardTest {
     }
 
     @Test
-    void aDelayedMessageReachesTheShardThatHadRejectedIt() throws IOException {
+    void aDelayedMessageReachesOnlyTheSubscribersThatLackIt() throws IOException {
         node = TestNode.start(oldShards, TestNode.SETTINGS.with(DelayedPublishTest.FEATURES));
         for (int i = 0; i < DEVICES; i++) {
             TestClient.durable(node, "d" + i).subscribe("t", QoS.AT_LEAST_ONCE).vanish();
         }
         DelayedPublishTest.publish(node, "ann", 1, "due");
+        DelayedPublishTest.publish(node, "ann", 1, "next");
+        SinkSession sink = TestSinks.session("s");
+        TestSinks.enrol(node, sink, "t");
         BitSet full = new BitSet();
         full.set((node.shards.number("ann") + 1) % oldShards);
         node.shards.diskSpace().setPeers(new DiskSpace.Peers(full, new BitSet(), List.of("n")));
         node.advanceSeconds(3);
-        assertEquals(1, node.metrics.outboxMessages.get());
+        assertEquals(2, node.metrics.outboxMessages.get());
+
         reshard();
         node.advanceSeconds(3);
+
+        assertEquals(List.of("due", "next"), TestSinks.drain(node, sink));
         for (int i = 0; i < DEVICES; i++) {
-            List<String> messages = received(TestClient.durable(node, "d" + i));
-            assertEquals(
-                    List.of("t=due"),
-                    newShards % oldShards == 0 ? messages : messages.stream().distinct().toList());
+            assertEquals(List.of("t=due", "t=next"), received(TestClient.durable(node, "d" + i)));
         }
     }
 

@@ -111,6 +111,12 @@ public final class QueueWriter {
             @Nullable Receipt receipt) {
         PublishSequence sequence = publication.sequence();
         boolean sliced = evicted.loadedFanOut().prepare(publication, targets);
+        boolean partlyHeld =
+                sequence != null
+                        && sequence.repeat()
+                        && publication.source().isBroker()
+                        && sharedMember(targets) == null
+                        && rejections.contains(sequence, Rejections.PARTLY_HELD);
         boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
         Placement.Placing placing = placement.begin(publication, targets.size(), receipt);
@@ -122,7 +128,8 @@ public final class QueueWriter {
                         && !subscriber.session().ended()) {
                     if (sliced && LoadedFanOut.serves(target) && !subscriber.isProtected()) {
                         placing.defer(subscriber.client());
-                    } else {
+                    } else if (!partlyHeld
+                            || claimAfterRestore(subscriber, Objects.requireNonNull(sequence))) {
                         placing.add(target, subscriber);
                     }
                 }
@@ -140,6 +147,16 @@ public final class QueueWriter {
             }
         }
         placing.finish();
+    }
+
+    /** Whether a restored session still lacks the message. Clears its rejection, if it has one. */
+    private boolean claimAfterRestore(DurableSubscriber subscriber, PublishSequence sequence) {
+        if (hasRefused(subscriber, sequence)) {
+            rejections.set(sequence, Rejections.of(subscriber), false);
+            return true;
+        }
+        return !rejections.contains(
+                sequence, Rejections.heldBy(subscriber.session().row().session()));
     }
 
     /** The shard has seen this publication: only the queues that rejected it get it now. */

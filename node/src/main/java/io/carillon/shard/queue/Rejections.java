@@ -32,6 +32,9 @@ public final class Rejections {
     private static final String DROPPED = "!dropped/";
     private static final String PROTECTED = "!protected/";
 
+    /** Not a rejection: a restore has marked some of the shard's sessions with {@link #heldBy}. */
+    public static final String PARTLY_HELD = "!held/";
+
     private final ShardContext shard;
 
     /** Changes that may not be readable yet. Flushing instead would split a message's record. */
@@ -58,6 +61,11 @@ public final class Rejections {
         return via == null ? DROPPED : DROPPED + via;
     }
 
+    /** The session had the message before a restore merged its shard with others. */
+    public static String heldBy(long session) {
+        return PARTLY_HELD + session;
+    }
+
     /** That sink, work queue or protected queue was full. */
     static String of(DurableSubscriber queue) {
         if (queue.kind() == QueueKind.CLIENT) {
@@ -79,7 +87,12 @@ public final class Rejections {
      * message.
      */
     public static Received renumbered(String via, PublishSequence sequence) {
-        PublishSource source = source(sequence, via.substring(0, via.lastIndexOf('/')));
+        return only(sequence, via.substring(0, via.lastIndexOf('/')));
+    }
+
+    /** A row of that kind which contains only this message. */
+    public static Received only(PublishSequence sequence, String kind) {
+        PublishSource source = source(sequence, kind);
         return new Received(
                 source.session(),
                 source.via(),

@@ -30,8 +30,12 @@ final class OutboxDeduplication {
     /** Scratch: old origin, old number → new number and topic. */
     static final Space RENUMBERED = new Space("outbox");
 
-    /** A message that was being published, and the old shards that had it. */
-    private record InFlight(Topic topic, BitSet shards) {}
+    /** Bounds the work for a large fleet, which gets broadcasts regardless of marks. */
+    private static final int MARKS_MAX = 1_000_000;
+
+    /** A message that was being published, and the old shards that had seen or rejected it. */
+    private record InFlight(
+            PublishSequence sequence, Topic topic, long atMillis, BitSet seen, BitSet rejected) {}
 
     private final BufferedStore target;
     private final BufferedStore scratch;
@@ -39,6 +43,8 @@ final class OutboxDeduplication {
 
     /** By new origin; about one batch for each old shard. */
     private final Map<Long, InFlight> inFlight = new HashMap<>();
+
+    private int marks;
 
     OutboxDeduplication(BufferedStore target, BufferedStore scratch, ExchangeCopier exchanges) {
         this.target = target;
@@ -85,6 +91,9 @@ final class OutboxDeduplication {
             DeduplicationRow row,
             PublishSequence old,
             FieldReader message) {
+        if (via != null && via.startsWith(Rejections.PARTLY_HELD)) {
+            return; // an earlier restore's session numbers
+        }
         long origin = PublishSequence.source(old.session(), old.number());
         long number = message.getNumber();
         boolean isRejection =
@@ -102,11 +111,18 @@ final class OutboxDeduplication {
                         : new ShardRecord.Received(origin, via, TakenNumbers.NONE.upTo(number));
         exchanges.putOrigin(
                 oldShard, origin, copy.via(), new DeduplicationRow(copy.taken(), row.atMillis()));
-        if (via == null) {
-            inFlight.computeIfAbsent(
-                            origin, _ -> new InFlight(Topic.of(message.getText()), new BitSet()))
-                    .shards()
-                    .set(oldShard);
+        if (via == null || via.startsWith(Rejections.unstored(null) + "/")) {
+            InFlight state =
+                    inFlight.computeIfAbsent(
+                            origin,
+                            _ ->
+                                    new InFlight(
+                                            new PublishSequence(origin, number, true),
+                                            Topic.of(message.getText()),
+                                            row.atMillis(),
+                                            new BitSet(),
+                                            new BitSet()));
+            (via == null ? state.seen() : state.rejected()).set(oldShard);
         }
     }
 
@@ -115,18 +131,35 @@ final class OutboxDeduplication {
     }
 
     /**
-     * Where shards merge, a subscriber must not lose a message because its new neighbors had it.
+     * Where shards merge, a subscriber must neither lose a message because its new neighbors had
+     * it, nor get it again because they did not.
      */
-    void keepOwed(int oldShard, int shard, TopicFilter filter) {
+    void mergeSubscriber(int oldShard, int shard, long session, TopicFilter filter) {
         if (filter.isShared()) {
             return;
         }
         FilterMatcher matcher = new FilterMatcher(filter);
         inFlight.forEach(
                 (origin, message) -> {
-                    if (!message.shards().get(oldShard) && matcher.matches(message.topic())) {
+                    if (!matcher.matches(message.topic())) {
+                        return;
+                    }
+                    if (!message.seen().get(oldShard) || message.rejected().get(oldShard)) {
                         target.batch().delete(Spaces.ORIGINS, Keys.origin(shard, origin, null));
+                    } else if (marks < MARKS_MAX) {
+                        marks++;
+                        mark(shard, message, Rejections.PARTLY_HELD);
+                        mark(shard, message, Rejections.heldBy(session));
                     }
                 });
+    }
+
+    private void mark(int shard, InFlight message, String kind) {
+        ShardRecord.Received row = Rejections.only(message.sequence(), kind);
+        target.batch()
+                .put(
+                        Spaces.ORIGINS,
+                        Keys.origin(shard, message.sequence().session(), row.via()),
+                        Rows.encode(new DeduplicationRow(row.taken(), message.atMillis())));
     }
 }

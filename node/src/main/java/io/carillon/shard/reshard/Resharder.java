@@ -222,7 +222,11 @@ public final class Resharder {
                     key,
                     value,
                     (newKey, _) ->
-                            outbox.keepOwed(shard, ByteBuffer.wrap(newKey).getShort(), filter));
+                            outbox.mergeSubscriber(
+                                    shard,
+                                    ByteBuffer.wrap(newKey).getShort(),
+                                    Keys.numberOf(newKey),
+                                    filter));
         }
     }
 
