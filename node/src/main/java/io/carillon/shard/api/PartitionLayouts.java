@@ -77,6 +77,14 @@ public final class PartitionLayouts {
         return row == null ? PartitionLayout.initial(base) : PartitionLayout.decode(row.value());
     }
 
+    /** Whether a work queue or sink that can gain partitions gets the topic. */
+    public boolean mayRepartition(Topic topic) {
+        return store != null
+                && !consumers.isEmpty()
+                && store.features().allows(Capability.SPREAD_PARTITIONS)
+                && consumers.values().stream().anyMatch(each -> each.matches(topic));
+    }
+
     /** Adds the current counts, so that a repetition of the message goes to the same partitions. */
     public SharedSelection pin(Topic topic, SharedSelection selection) {
         if (grown.isEmpty()) {

@@ -8,6 +8,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.InboundReceived;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Keys;
@@ -46,10 +47,27 @@ public record StoredSelection(ShardContext shard) {
     }
 
     SharedSelection ofWill(long session, Topic topic) {
+        boolean partitioned = shard.settings().features().layouts().mayRepartition(topic);
+        boolean groups = shard.trie().hasGroups();
+        if (!partitioned && !groups) {
+            return SharedSelection.NONE;
+        }
+        shard.journal().flush();
         InboundRow before = stored(session, WILL);
-        return before != null
-                ? SharedSelection.again(before.picks())
-                : store(session, WILL, LEFT | WILL, shard.publisher().get().choose(topic));
+        if (before != null) {
+            return SharedSelection.again(before.picks());
+        }
+        ShardRouter router = shard.publisher().get();
+        boolean inSync = router.isInSync();
+        if (!groups && !inSync) {
+            return SharedSelection.NONE; // a choice would exclude groups that are not known yet
+        }
+        SharedSelection selection = router.choose(topic);
+        // An empty selection stands for the original partitions.
+        if (!selection.isEmpty() || (partitioned && inSync)) {
+            append(session, WILL, LEFT | WILL, selection);
+        }
+        return selection;
     }
 
     /**
@@ -87,12 +105,16 @@ public record StoredSelection(ShardContext shard) {
 
     private SharedSelection store(long session, long number, long mark, SharedSelection selection) {
         if (!selection.isEmpty()) {
-            shard.journal()
-                    .append(
-                            new InboundReceived(
-                                    session, key(number), new InboundRow(mark, selection.picks())));
+            append(session, number, mark, selection);
         }
         return selection;
+    }
+
+    private void append(long session, long number, long mark, SharedSelection selection) {
+        shard.journal()
+                .append(
+                        new InboundReceived(
+                                session, key(number), new InboundRow(mark, selection.picks())));
     }
 
     private @Nullable InboundRow stored(long session, long number) {

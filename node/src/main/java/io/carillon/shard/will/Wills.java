@@ -83,18 +83,17 @@ public final class Wills {
             shard.journal().whenDurable(() -> route(row, will, selection));
             return;
         }
-        if (!selection.isEmpty()) {
+        if (selection.complete()) {
             shard.journal().flush();
         }
         route(row, will, selection);
     }
 
-    /** The members of shared subscriptions that get it, however often it is published. */
+    /** The shared members and the partitions that get it, however often it is published. */
     private SharedSelection selection(SessionRow row, Will will) {
-        if (!will.qos().acknowledged() || !shard.journal().isOpen() || !shard.trie().hasGroups()) {
+        if (!will.qos().acknowledged() || !shard.journal().isOpen()) {
             return SharedSelection.NONE;
         }
-        shard.journal().flush();
         return new StoredSelection(shard).ofWill(row.session(), will.message().topic());
     }
 

@@ -5,10 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.simulation.matrix.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A work queue in several shards, which workers see as one. */
@@ -67,6 +76,51 @@ class PartitionedQueueTest {
         worker.taking(SimWorker.FOREVER);
         bench.run(3_200);
         assertEquals(ReasonCode.QUOTA_EXCEEDED, worker.disconnect);
+    }
+
+    /** A full queue rejects the wills, so they are routed again every second. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "1, true"})
+    void aWillThatIsRepeatedAfterGrowthIsQueuedOnce(int partitions, boolean restart) {
+        bench.settings.put("mqtt.queue.reserveBytes", "1KiB");
+        bench.settings.put("workQueues.full.filter", "q/#");
+        bench.settings.put("workQueues.full.maxBytes", "1KiB");
+        bench.settings.put("workQueues.full.partitions", 1);
+        bench.partitions = partitions;
+        bench.start(false);
+        for (int i = 0; i < 8; i++) {
+            Will will =
+                    new Will(
+                            Message.of(Topic.of("q/" + i), new byte[900]),
+                            QoS.EXACTLY_ONCE,
+                            false,
+                            0,
+                            3_600);
+            Wire device = new Wire(bench.nodes.machine(0), MqttVersion.V5, false);
+            device.send(
+                    new Connect(
+                            MqttVersion.V5,
+                            "d" + i,
+                            true,
+                            0,
+                            will,
+                            "app",
+                            null,
+                            ConnectProperties.DEFAULT));
+            bench.await(() -> device.read() != null);
+            device.close();
+        }
+        bench.await(() -> bench.status().messages() == 8);
+
+        bench.partitions = 4;
+        bench.declare();
+        bench.run(6_000);
+        if (restart) {
+            bench.failOver();
+        }
+        bench.run(2_000);
+
+        assertEquals(8, bench.status().messages());
     }
 
     @Test
