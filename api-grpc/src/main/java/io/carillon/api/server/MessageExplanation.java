@@ -93,8 +93,12 @@ final class MessageExplanation {
             add(
                     "connection",
                     Outcome.UNKNOWN,
-                    "no reachable node leads the shard for the session of " + client,
-                    "Wait for a leader: carillonctl shard list");
+                    "no reachable node leads the shard for the session of "
+                            + client
+                            + paths.whySilent(),
+                    paths.silent().isEmpty()
+                            ? "Wait for a leader: carillonctl shard list"
+                            : "Try again, or check those nodes: carillonctl node list");
         } else if (!paths.silent().isEmpty()) {
             add(
                     "connection",

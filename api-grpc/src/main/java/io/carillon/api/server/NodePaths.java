@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Each node's account of a message.
@@ -91,6 +92,19 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
                 .max(Comparator.comparingLong(NodePaths::millis))
                 .map(end -> "; " + end.getText())
                 .orElse("");
+    }
+
+    /** Why nodes did not respond, as half a sentence; empty if all did. */
+    String whySilent() {
+        return silent.entrySet().stream()
+                .map(
+                        each ->
+                                "; no response from "
+                                        + each.getKey()
+                                        + " ("
+                                        + each.getValue().getMessage()
+                                        + ")")
+                .collect(Collectors.joining());
     }
 
     private static long millis(Decision decision) {
