@@ -42,7 +42,7 @@ public final class Jobs implements Workload {
     private static final String QUEUE = "$queue/jobs";
 
     private final RunContext run;
-    private final String filter;
+    private final Filters filters;
     private final Source source;
     private final int deliveriesMax;
     private final QueueModel queue;
@@ -62,9 +62,9 @@ public final class Jobs implements Workload {
         this.run = run;
         Settings settings = run.settings;
         String keys = "workQueues.jobs.";
-        filter = Workload.drawFilter(run.plan, "jobs");
-        source = Source.draw(run, "jobs", filter);
-        settings.set(keys + "filter", source.filter());
+        filters = Filters.draw(run.plan, "jobs");
+        source = Source.draw(run, "jobs", filters);
+        source.filters().set(settings, keys);
         sticky =
                 settings.draw(
                                 keys + "strategy",
@@ -91,11 +91,13 @@ public final class Jobs implements Workload {
                 drops
                         ? new QueueModel(capacity, Long.MAX_VALUE, false, false)
                         : QueueModel.LOSSLESS;
-        run.limitedFilters.add(filter);
+        run.limitedFilters.addAll(filters.each());
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
             Client worker =
                     clients.clean("worker" + i)
-                            .subscribe("$share/jobs/" + source.filter(), QoS.AT_LEAST_ONCE);
+                            .subscribe(
+                                    "$share/jobs/" + source.filters().covering(),
+                                    QoS.AT_LEAST_ONCE);
             worker.options.processingMillis = run.plan.pick(worker + " processing", 0, 20, 200);
             worker.options.mayBeDisconnected = true;
             worker.processor = job -> work(worker, job);
@@ -247,14 +249,12 @@ public final class Jobs implements Workload {
     @Override
     public void check(Findings findings) {
         DeliveryCheck check = new DeliveryCheck(run, findings, "the work queue", finished);
-        check.onlyRequested(job -> job.matches(filter));
+        check.onlyRequested(filters::matches);
         if (sticky) {
             new DeliveryCheck(run, findings, "the sticky work queue", started)
                     .inOrder(job -> job.transmissions == 1 && !deadLetters.contains(job));
         }
         check.noLoss(
-                job -> job.matches(filter) && job.expirySeconds == 0,
-                queue,
-                job -> job.matches(filter));
+                job -> filters.matches(job) && job.expirySeconds == 0, queue, filters::matches);
     }
 }

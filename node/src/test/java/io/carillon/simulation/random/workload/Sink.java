@@ -29,7 +29,7 @@ public final class Sink implements Workload {
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final RunContext run;
-    private final String filter;
+    private final Filters filters;
     private final Source source;
     private final Growth growth;
     private final List<Pump> pumps = new ArrayList<>();
@@ -40,9 +40,9 @@ public final class Sink implements Workload {
 
     public Sink(RunContext run) {
         this.run = run;
-        filter = Workload.drawFilter(run.plan, "sink");
-        source = Source.draw(run, "archived", filter);
-        run.settings.set("sinks.archive.topics", source.filter());
+        filters = Filters.draw(run.plan, "sink");
+        source = Source.draw(run, "archived", filters);
+        run.settings.set("sinks.archive.topics", String.join(",", source.filters().each()));
         run.settings.set("sinks.archive.http.url", "http://127.0.0.1:1/unused");
         int capacity = run.settings.draw("sinks.archive.queue.maxMessages", 10, 40, 100_000);
         boolean slows =
@@ -70,7 +70,7 @@ public final class Sink implements Workload {
                                     0,
                                     i >= parallel)));
         }
-        run.limitedFilters.add(filter);
+        run.limitedFilters.addAll(filters.each());
     }
 
     @Override
@@ -114,17 +114,17 @@ public final class Sink implements Workload {
         }
 
         private CompletableFuture<SinkSession> enrol(SinkQueues queues) {
+            SubscriptionOptions options =
+                    new SubscriptionOptions(
+                            QoS.EXACTLY_ONCE,
+                            false,
+                            true,
+                            SubscriptionOptions.RetainHandling.NEVER);
             return queues.enrol(
                     session,
-                    List.of(
-                            new Subscription(
-                                    TopicFilter.of(source.filter()),
-                                    new SubscriptionOptions(
-                                            QoS.EXACTLY_ONCE,
-                                            false,
-                                            true,
-                                            SubscriptionOptions.RetainHandling.NEVER),
-                                    0)));
+                    source.filters().each().stream()
+                            .map(each -> new Subscription(TopicFilter.of(each), options, 0))
+                            .toList());
         }
 
         private CompletableFuture<Void> forward(SinkQueues queues) {
@@ -166,7 +166,7 @@ public final class Sink implements Workload {
 
     @Override
     public void check(Findings findings) {
-        Predicate<Published> matches = message -> message.matches(filter);
+        Predicate<Published> matches = filters::matches;
         DeliveryCheck check = new DeliveryCheck(run, findings, "the sink", target);
         check.onlyRequested(matches);
         check.noDuplicates(true);

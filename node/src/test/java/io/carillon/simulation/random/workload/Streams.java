@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 public final class Streams implements Workload {
     private final RunContext run;
     private final Clients clients;
-    private final String filter;
+    private final Filters filters;
     private final long ageMillisMax;
     private final int perTopicMax;
     private final List<Client> readers = new ArrayList<>();
@@ -31,8 +31,8 @@ public final class Streams implements Workload {
     public Streams(RunContext run, Clients clients) {
         this.run = run;
         this.clients = clients;
-        filter =
-                run.settings.set("streams.history.filter", Workload.drawFilter(run.plan, "stream"));
+        filters = Filters.draw(run.plan, "stream");
+        filters.set(run.settings, "streams.history.");
         run.settings.draw("streams.history.partitions", 1, 2, 5);
         ageMillisMax = run.plan.pick("stream age", 10_000, 86_400_000, 86_400_000, 86_400_000);
         run.settings.set("streams.history.maxAge", ageMillisMax + "ms");
@@ -70,7 +70,7 @@ public final class Streams implements Workload {
             Inbox inbox = reader.session().inbox;
             Predicate<Published> matches =
                     message ->
-                            message.matches(filter)
+                            filters.matches(message)
                                     && message.matches(reader.filters.getFirst().topics);
             DeliveryCheck check = new DeliveryCheck(run, findings, reader.id, inbox);
             check.onlyRequested(
