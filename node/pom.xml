@@ -243,7 +243,61 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The distribution: target/carillon with bin, lib, conf and LICENSE. -->
+      <!-- Third-party notices. A library with a missing or unlisted license fails the build. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-notices</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <fileTemplate>${project.basedir}/src/main/licenses/THIRD-PARTY.ftl</fileTemplate>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <addOutputDirectoryAsResourceDir>false</addOutputDirectoryAsResourceDir>
+              <force>true</force>
+              <excludedScopes>test,provided</excludedScopes>
+              <excludedGroups>^io\.carillon$</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
+              <!-- The SPDX identifier, then its spellings in POMs. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|Apache License, version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>BSD-2-Clause|BSD 2-Clause License|BSD 2-Clause "Simplified" License</licenseMerge>
+                <licenseMerge>MIT|MIT license|Bouncy Castle Licence</licenseMerge>
+              </licenseMerges>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices-in-jars</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/*LICENSE*,**/*NOTICE*,**/COPYING*,**/THIRD-PARTY*</includes>
+              <excludes>**/*.class</excludes>
+              <outputDirectory>${project.build.directory}/licenses/jars</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripType>true</stripType>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The distribution: target/carillon with bin, lib, conf and licenses. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -265,6 +319,14 @@
                   <fileset dir="${project.basedir}" includes="docs/**"/>
                   <fileset dir="${project.basedir}/.." includes="LICENSE"/>
                 </copy>
+                <delete dir="${dist}/licenses"/>
+                <copy todir="${dist}/licenses" includeemptydirs="false">
+                  <fileset dir="src/main/licenses" includes="*.txt"/>
+                  <fileset dir="${project.build.directory}/licenses"/>
+                </copy>
+                <copy file="${dist}/LICENSE" tofile="${dist}/licenses/Apache-2.0.txt"/>
+                <!-- Or the next build would ship the notices of removed libraries. -->
+                <delete dir="${project.build.directory}/licenses"/>
                 <delete dir="${dist}/monitoring"/>
                 <copy todir="${dist}/monitoring" preservelastmodified="true">
                   <fileset dir="${project.basedir}/../helm/carillon" includes="dashboards/*,rules/*"/>

@@ -194,6 +194,18 @@
                   <resource>META-INF/NOTICE</resource>
                   <file>${project.basedir}/NOTICE</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/THIRD-PARTY.txt</resource>
+                  <file>${project.basedir}/../src/main/licenses/netty.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/BSD-3-Clause.txt</resource>
+                  <file>${project.basedir}/../src/main/licenses/BSD-3-Clause.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/MIT.txt</resource>
+                  <file>${project.basedir}/../src/main/licenses/MIT.txt</file>
+                </transformer>
               </transformers>
             </configuration>
           </execution>
