@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
@@ -24,6 +25,11 @@ import java.util.stream.Stream;
 /** The shape of the code: who may know whom, who may touch a vendor's library, and who is pure. */
 @AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
 final class ArchitectureTest {
+
+    // As separate tests, each would import all classes again in its own JVM.
+    @ArchTest static final ArchTests NAMING = ArchTests.in(NamingRules.class);
+    @ArchTest static final ArchTests PUBLICATION_SITES = ArchTests.in(PublicationSitesRule.class);
+    @ArchTest static final ArchTests TEXT_FILES = ArchTests.in(TextFilesRule.class);
 
     /** Each layer knows those under it only; what must call upwards goes through a port below. */
     @ArchTest

@@ -3,10 +3,14 @@ package io.carillon.node;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +25,7 @@ final class HabitsTest {
     /** Read by folder: the tests of the other modules are not on this module's class path. */
     private static final JavaClasses CODE_AND_TESTS =
             new ClassFileImporter()
+                    .withImportOption(HabitsTest::mentionsAForbiddenName)
                     .importPaths(
                             Stream.of(".", "../cluster", "../storage", "../storage/base")
                                     .flatMap(
@@ -30,6 +35,16 @@ final class HabitsTest {
                                                             Path.of(module, "target/test-classes")))
                                     .filter(Files::isDirectory)
                                     .toList());
+
+    /** A class file contains each name that it uses. Searching is much faster than importing. */
+    private static boolean mentionsAForbiddenName(Location classFile) {
+        try {
+            String bytes = Files.readString(Path.of(classFile.asURI()), ISO_8859_1);
+            return Stream.of("sleep", "api/Disabled", "api/Assumptions").anyMatch(bytes::contains);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Who sleeps waits too long on a fast machine and not long enough on a slow one. */
     @Test

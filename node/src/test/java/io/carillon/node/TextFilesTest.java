@@ -1,18 +1,11 @@
 package io.carillon.node;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.lang.ArchRule;
 import io.carillon.api.access.TokenFile;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.password.PasswordFile;
@@ -29,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,43 +29,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever people write is read in the same encodings. */
-@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
 final class TextFilesTest {
     private static final String HASH =
             "$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW";
-
-    private static final Set<String> READS =
-            Set.of("lines", "newBufferedReader", "readAllLines", "readString");
-
-    /** Those of the program itself and of the system. */
-    private static final Set<String> OF_PROGRAMS =
-            Set.of(
-                    "io.carillon.admin.Backups",
-                    "io.carillon.api.cli.Restoration",
-                    "io.carillon.api.access.SocketTable",
-                    "io.carillon.node.BackupRestore",
-                    "io.carillon.node.SystemVolume",
-                    "io.carillon.storage.rocks.DataDirectory",
-                    "io.carillon.storage.rocks.Diagnosis");
-
-    /** All others go through {@link io.carillon.text.TextFile}. */
-    @ArchTest
-    static final ArchRule ONE_READS_THE_FILES_OF_PEOPLE =
-            noClasses()
-                    .that(
-                            describe(
-                                    "don't read files of programs",
-                                    (JavaClass type) -> !OF_PROGRAMS.contains(type.getName())))
-                    .and()
-                    // For tests: in a jar that the modules share.
-                    .resideOutsideOfPackage("io.carillon.generated")
-                    .should()
-                    .callMethodWhere(
-                            describe(
-                                    "a reader of text in Files",
-                                    (JavaMethodCall call) ->
-                                            call.getTargetOwner().isEquivalentTo(Files.class)
-                                                    && READS.contains(call.getName())));
 
     private interface Reader {
         Object read(Path file) throws Exception;

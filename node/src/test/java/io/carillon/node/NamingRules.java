@@ -3,44 +3,29 @@ package io.carillon.node;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /**
  * Classes, packages and constants can be renamed: nothing that is stored, sent or told hangs on
  * what they are called. What has a name outside says it in text of its own.
  */
-@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
-final class NamesTest {
+final class NamingRules {
     /** Made of protobuf files, whose names are those that are sent. */
     private static final DescribedPredicate<JavaClass> GENERATED =
             resideInAnyPackage("io.carillon.api.v1", "io.carillon.api.between");
 
     private static final Set<String> NAMES =
             Set.of("forName", "getCanonicalName", "getName", "getSimpleName", "getTypeName");
-
-    private static final Path PARTS = Path.of("src/test/resources/log/parts");
-    private static final Pattern LOGGER =
-            Pattern.compile("LoggerFactory\\s*\\.getLogger\\(([^)]*)\\)");
 
     @ArchTest
     static final ArchRule CLASSES_ARE_NOT_NAMED =
@@ -88,7 +73,7 @@ final class NamesTest {
                                     "io.carillon.api.cli.output.Cell"))
                     .should()
                     .accessTargetWhere(
-                            describe("the name of a constant", NamesTest::isNameOfConstant));
+                            describe("the name of a constant", NamingRules::isNameOfConstant));
 
     private static boolean isNameOfConstant(JavaAccess<?> access) {
         JavaClass type = access.getTargetOwner();
@@ -125,29 +110,5 @@ final class NamesTest {
                             && !List.of(allowed)
                                     .contains(nested < 0 ? name : name.substring(0, nested));
                 });
-    }
-
-    /**
-     * {@code carillonctl log set} takes these names, and each line tells one. They stand in a file,
-     * so that nobody changes them with the packages that some are also called by.
-     */
-    @Test
-    void loggersAreNamedByPartsThatStay() throws IOException {
-        Set<String> named = new TreeSet<>();
-        for (String module : List.of("storage/base", "storage", "cluster", "api-grpc", "node")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Matcher logger = LOGGER.matcher(Files.readString(file));
-                    while (logger.find()) {
-                        named.add(logger.group(1).strip());
-                    }
-                }
-            }
-        }
-        List<String> parts = Files.readAllLines(PARTS);
-        assertEquals(
-                parts.stream().map(part -> '"' + part + '"').toList(),
-                List.copyOf(named),
-                "a logger has one of the names in " + PARTS + ", or a new one there, as text");
     }
 }

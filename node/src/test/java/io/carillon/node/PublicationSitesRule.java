@@ -3,7 +3,6 @@ package io.carillon.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import io.carillon.admission.PublishEntry;
 import io.carillon.shard.api.Publication;
@@ -12,8 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Only a {@link PublishEntry} creates publications, so none bypasses admission or the matrix. */
-@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
-final class PublicationSitesTest {
+final class PublicationSitesRule {
     /** These copy or decode an admitted publication. */
     private static final List<String> COPIERS =
             List.of("Publication", "PublishingFields", "LoadedFanOut");
