@@ -12,9 +12,35 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
 
+# Together, the jobs run what .ci/run runs on one machine.
 jobs:
+  lint:
+    timeout-minutes: 30
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: mvn -B -ntp spotless:check
+      - run: .ci/lint
+
   test:
-    timeout-minutes: 60
+    name: ${{ matrix.name }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: unit
+            options: -DskipITs -Daot.skip
+          - name: cluster
+            options: -Dtest=None '-Dit.test=**/clusterit/*IT,**/sink/*IT'
+          - name: upgrade
+            options: -Dtest=None '-Dit.test=**/upgrade/*IT,**/check/*IT'
+          # All other process tests, so that a new package needs no entry.
+          - name: integration
+            options: -Dtest=None '-Dit.test=**/*IT,!**/clusterit/*IT,!**/sink/*IT,!**/upgrade/*IT,!**/check/*IT'
     runs-on: ubuntu-24.04
     # The tests need Debian's packages, network namespaces, loop devices and cgroups.
     container:
@@ -33,10 +59,13 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - run: .ci/run
+      - run: .ci/install
+      - run: .ci/released
+        if: matrix.name == 'upgrade'
+      - run: mvn -B -ntp verify -Pall -Dspotless.check.skip ${{ matrix.options }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: reports
+          name: reports-${{ matrix.name }}
           path: |
             **/target/*-reports
