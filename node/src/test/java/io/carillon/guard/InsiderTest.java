@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.auth.password.CheapHash;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.mqtt.codec.PacketEncoder;
 import io.carillon.mqtt.codec.Side;
@@ -78,7 +79,7 @@ final class InsiderTest {
         Path file = Files.createFile(folder.resolve("users"));
         PasswordFile users = PasswordFile.open(file);
         for (String user : List.of("ann", "ben")) {
-            users.set(user, PasswordFile.hash(user.getBytes(UTF_8), false));
+            users.set(user, List.of(CheapHash.of(user)));
         }
         List<String> all = new ArrayList<>(List.of(settings));
         all.add("auth.passwords.file=" + file);

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients with passwords at a whole node, which has the configuration that the manual shows. */
 final class PasswordsTest {
     private static final byte[] PENCIL = "pencil".getBytes(UTF_8);
+    private static final List<String> METER_HASHES =
+            PasswordFile.hash("secret".getBytes(UTF_8), true);
     private static final String EXAMPLE_FILE = "/etc/carillon/mqtt-users";
 
     /** What {@code mosquitto_passwd -b FILE ann pencil} writes. */
@@ -54,7 +56,7 @@ final class PasswordsTest {
     void start() throws Exception {
         file = folder.resolve("mqtt-users");
         Files.writeString(file, OF_MOSQUITTO_PASSWD);
-        PasswordFile.open(file).set("meter", PasswordFile.hash("secret".getBytes(UTF_8), true));
+        PasswordFile.open(file).set("meter", METER_HASHES);
         String yaml =
                 Manual.example("authentication.md", "Passwords")
                         .replace(EXAMPLE_FILE, file.toString());

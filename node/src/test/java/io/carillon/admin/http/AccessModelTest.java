@@ -89,6 +89,15 @@ final class AccessModelTest extends AccessFixture {
         verify();
     }
 
+    /**
+     * Without a token, the node would search the kernel's socket table for each request's owner.
+     */
+    @Override
+    HttpNode.Answer send(String line, String body) throws IOException {
+        String token = Files.readString(folder.resolve("data/admin.token")).strip();
+        return node.send(line, body.replace('\'', '"'), "Authorization: Bearer " + token);
+    }
+
     private void restart() throws Exception {
         history.add("restart");
         List<String> settings =

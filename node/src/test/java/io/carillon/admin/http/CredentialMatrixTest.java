@@ -12,7 +12,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.carillon.admin.http.TransportClient.Login;
 import io.carillon.admin.http.TransportClient.Transport;
-import io.carillon.auth.password.PasswordFile;
+import io.carillon.auth.password.CheapHash;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.pem.TlsIdentity;
 import io.carillon.testing.TestCa;
@@ -122,7 +122,7 @@ final class CredentialMatrixTest extends AccessFixture {
 
     private void theCredentialExpires() throws Throwable {
         // Long enough to reload the files, and to connect everyone at this machine's speed.
-        Instant end = Instant.now().plusSeconds(6).plus(connectTime);
+        Instant end = Instant.now().plusSeconds(6).plus(connectTime.multipliedBy(3));
         TestCa sent = withCrl(root.intermediate("expiring sent", end));
         TestCa filed = trust(root.intermediate("expiring filed", end));
         TestCa below =
@@ -146,7 +146,7 @@ final class CredentialMatrixTest extends AccessFixture {
                 ReasonCode.MAXIMUM_CONNECT_TIME,
                 true,
                 () ->
-                        await().atMost(connectTime.plusMinutes(1))
+                        await().atMost(Duration.between(Instant.now(), end).abs().plusMinutes(1))
                                 .until(() -> Instant.now().isAfter(end)));
     }
 
@@ -316,7 +316,7 @@ final class CredentialMatrixTest extends AccessFixture {
     }
 
     private void writePasswords(String... users) throws IOException {
-        String hash = PasswordFile.hash("pencil".getBytes(UTF_8), false).getFirst();
+        String hash = CheapHash.of("pencil");
         Files.write(
                 folder.resolve("passwords"),
                 Stream.of(users).map(user -> user + ":" + hash).toList());

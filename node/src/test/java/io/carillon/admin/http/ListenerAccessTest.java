@@ -1,11 +1,10 @@
 package io.carillon.admin.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.auth.password.PasswordFile;
+import io.carillon.auth.password.CheapHash;
 import io.carillon.testing.UserClient;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Run-time management of listeners that have their own files. */
 final class ListenerAccessTest extends AccessFixture {
     private void startWithOwnFiles() throws Exception {
-        String hash = PasswordFile.hash("pw".getBytes(UTF_8), false).getFirst();
+        String hash = CheapHash.of("pw");
         start(
                 "listeners.tcp.auth.passwordFile="
                         + Files.writeString(folder.resolve("own"), "ann:" + hash + "\n"),

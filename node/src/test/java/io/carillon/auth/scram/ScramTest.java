@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The server's side, asked by {@link ScramClient}. */
 final class ScramTest {
     private static final String USER = "ann, of =3D";
+    private static final List<String> HASHES = PasswordFile.hash("pencil".getBytes(UTF_8), true);
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("192.0.2.1", 4000);
 
     private final LoginCounts counts = new LoginCounts();
@@ -40,7 +41,7 @@ final class ScramTest {
     @BeforeEach
     void addUser(@TempDir Path folder) throws Exception {
         file = PasswordFile.open(Files.createFile(folder.resolve("users")));
-        file.set(USER, PasswordFile.hash("pencil".getBytes(UTF_8), true));
+        file.set(USER, HASHES);
     }
 
     /** Source: RFC 7677, 3. */
