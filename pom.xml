@@ -93,7 +93,7 @@
     <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Djazzer.hooks=false</carillon.test.compiler>
 
     <!-- The tags that the default tier excludes: see node/design/testing.md. -->
-    <tests.leftOut>programs,soak,cluster &amp; !smoke</tests.leftOut>
+    <tests.leftOut>slow,programs,soak,cluster &amp; !smoke</tests.leftOut>
     <tests.all>false</tests.all>
   </properties>
 

@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Callers of the admin API who prove themselves by certificates, with the command line. */
 @WithOwnNodes
+@Tag("slow")
 final class AdminCertificatesIT {
     private static final int NOT_ALLOWED = 4;
     private static final int NO_NODE = 5;

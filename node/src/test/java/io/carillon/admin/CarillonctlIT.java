@@ -34,11 +34,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each verb of the command line at a real node; the program itself is run, too. */
 @WithOwnNodes
+@Tag("slow")
 final class CarillonctlIT {
     private static final Path PROGRAM = Path.of("target/carillon/bin/carillonctl").toAbsolutePath();
     private static final String CLIENT = "kitchen";

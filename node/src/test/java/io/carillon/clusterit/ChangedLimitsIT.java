@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that comes back with lower limits than what it has stored. */
 @WithOwnNodes
+@Tag("slow")
 final class ChangedLimitsIT {
     private static final String WAITING = "carillon_queue_messages";
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @WithOwnNodes
 @Timeout(600)
+@Tag("slow")
 final class BackendExamplesIT {
     private static final String SUBSCRIPTIONS = "server-side-subscriptions.md";
 

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that don't read while more comes for them than the broker has memory for. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class SlowReaderIT {
     /** Together about 90 MB, for a broker with a heap of 256 MB: four copies would not fit. */
     private static final int MESSAGES = 1_500;

@@ -3,12 +3,14 @@ package io.carillon.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The run that Java learns from. The build itself trains a cluster, and {@link DistributionIT}
  * tries what comes of it.
  */
+@Tag("slow")
 final class AotTrainingTest {
 
     @Test

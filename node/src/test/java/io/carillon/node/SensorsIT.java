@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** MQTT-SN where it is hard: bad links, nodes that die while clients sleep, and floods. */
 @WithOwnNodes
 @Order(5)
+@Tag("slow")
 final class SensorsIT {
     private static final int WAIT_SECONDS = 30;
     private static final int MESSAGES = 40;

@@ -36,7 +36,7 @@ class EvictionModelTest {
     private record Device(String id, Set<String> filters, List<String> due) {}
 
     static LongStream seeds() {
-        return Seeds.of(1, 2, 3, 4, 5, 6);
+        return Seeds.tiered(1, 6);
     }
 
     @ParameterizedTest

@@ -32,7 +32,7 @@ class QueueExitModelTest {
     private static final List<String> TOPICS = List.of("a", "x", "y");
 
     static LongStream seeds() {
-        return Seeds.range(1, 6);
+        return Seeds.tiered(1, 6);
     }
 
     static void publishExpiring(TestNode node, String topic, QoS qos) {

@@ -40,7 +40,7 @@ class ShardModelTest {
     private int crashes;
 
     static LongStream seeds() {
-        return Seeds.range(1, 5);
+        return Seeds.tiered(1, 5);
     }
 
     /**

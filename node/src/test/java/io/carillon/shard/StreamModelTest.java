@@ -31,7 +31,7 @@ class StreamModelTest {
     private int perTopic;
 
     static LongStream seeds() {
-        return Seeds.of(1, 2, 3, 4);
+        return Seeds.tiered(1, 4);
     }
 
     @ParameterizedTest

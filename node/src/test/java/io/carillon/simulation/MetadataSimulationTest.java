@@ -35,7 +35,7 @@ class MetadataSimulationTest {
     private Simulation simulation;
 
     static LongStream seeds() {
-        return Seeds.range(1, Math.max(4, Long.getLong("carillon.seeds", 0)));
+        return Seeds.tiered(1, 4);
     }
 
     @AfterEach

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Clusters with clients, whose chances all come from a seed, which repeats a run exactly. {@code
  * -Dcarillon.trace=true} tells what happens.
  */
+@Tag("slow")
 class SimulationTest {
     private static final int SECONDS = 6;
     private static final int DEMANDED_SECONDS = 8;

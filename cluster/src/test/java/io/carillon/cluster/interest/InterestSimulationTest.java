@@ -15,7 +15,7 @@ class InterestSimulationTest {
     private static final long[] OLD = {19, 23, 1465, 1570, 1572, 1813};
 
     static LongStream seeds() {
-        return LongStream.concat(Seeds.range(1, 8), LongStream.of(OLD));
+        return LongStream.concat(Seeds.tiered(1, 8), LongStream.of(OLD));
     }
 
     @ParameterizedTest

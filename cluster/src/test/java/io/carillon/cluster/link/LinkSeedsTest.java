@@ -31,7 +31,7 @@ class LinkSeedsTest {
     private static final int STEPS = 300;
 
     static Stream<Long> seeds() {
-        return Seeds.range(0, 39).boxed();
+        return Seeds.tiered(0, 39).boxed();
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ final class AccessModelTest extends AccessFixture {
     private Random random;
 
     static LongStream seeds() {
-        return Seeds.range(0, 4);
+        return Seeds.tiered(0, 4);
     }
 
     @ParameterizedTest(name = "seed {0}")

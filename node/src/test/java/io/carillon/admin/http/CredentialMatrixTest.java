@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.function.Executable;
  * the connected client loses access, and regains it neither by resuming its TLS session nor by a
  * new one.
  */
+@Tag("slow")
 final class CredentialMatrixTest extends AccessFixture {
     private static final Set<Transport> MQTT = EnumSet.range(Transport.TCP, Transport.WSS);
     private static final Set<Transport> MTLS = EnumSet.range(Transport.TLS_12, Transport.DTLS);

@@ -37,7 +37,7 @@ class LeaderChangeSimulationTest {
     private int deaths;
 
     static LongStream seeds() {
-        return Seeds.range(1, 5);
+        return Seeds.tiered(1, 5);
     }
 
     /** [MQTT-4.3.2-4] [MQTT-4.3.3-10] [MQTT-4.4.0-1] [MQTT-4.6.0-1] [MQTT-3.3.4-9]. */

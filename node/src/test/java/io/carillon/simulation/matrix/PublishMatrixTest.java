@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.testing.Seeds;
+import io.carillon.testing.Tiers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs all standalone cells and a sample of the clustered ones, or the cells whose name contains a
- * match of {@code -Dcarillon.cell=REGEX}.
+ * Runs all standalone cells and, with {@code -Pall}, a sample of the clustered ones, or the cells
+ * whose name contains a match of {@code -Dcarillon.cell=REGEX}.
  */
 class PublishMatrixTest {
     private static final Map<PublishEntry, String> WITHOUT_ROW =
@@ -67,7 +68,11 @@ class PublishMatrixTest {
         boolean complete = !selection.isEmpty();
         List<Cell> cells =
                 Cell.all().stream()
-                        .filter(cell -> complete || isInDefaultTier(cell))
+                        .filter(
+                                cell ->
+                                        complete
+                                                || !cell.clustered()
+                                                || (Tiers.includesClusters() && isSampled(cell)))
                         .filter(cell -> pattern.matcher(cell.toString()).find())
                         .toList();
         assertFalse(cells.isEmpty(), "no cell matches " + selection);
@@ -76,13 +81,12 @@ class PublishMatrixTest {
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> run(cell, seed)));
     }
 
-    /** A cluster cell costs far more than a standalone one, so the default tier takes diagonals. */
+    /** A cluster cell costs far more than a standalone one, so the sample takes diagonals. */
     @SuppressWarnings("EnumOrdinal") // any numbering serves
-    private static boolean isInDefaultTier(Cell cell) {
+    private static boolean isSampled(Cell cell) {
         int diagonal =
                 cell.entry().ordinal() + cell.receiver().ordinal() + cell.condition().ordinal();
-        return !cell.clustered()
-                || diagonal % Condition.values().length == 0
+        return diagonal % Condition.values().length == 0
                 || (cell.condition() == Condition.FULL_AND_LEADER_CHANGE
                         && (cell.entry().movesStoredMessages()
                                 || cell.receiver() == Receiver.WORK_QUEUE

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FixedSeedsTest {
     static LongStream seeds() {
-        return Seeds.range(1, Boolean.getBoolean("tests.all") ? 30 : 8);
+        return Seeds.tiered(1, 30);
     }
 
     @ParameterizedTest

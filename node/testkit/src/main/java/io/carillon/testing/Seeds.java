@@ -26,6 +26,11 @@ public final class Seeds {
         return of(LongStream.rangeClosed(first, last).toArray());
     }
 
+    /** Like {@link #range}, but the default tier runs only the first quarter. */
+    public static LongStream tiered(long first, long last) {
+        return range(first, Tiers.includesClusters() ? last : first + (last - first) / 4);
+    }
+
     /** For a test that is too slow to repeat. */
     public static long one(long fixed) {
         return of(fixed).findFirst().orElseThrow();
