@@ -85,6 +85,13 @@ public final class PartitionLayouts {
                 && consumers.values().stream().anyMatch(each -> each.matches(topic));
     }
 
+    /** For rows in which no picks mean no choice: marks the choice of the original partitions. */
+    public SharedSelection explicit(Topic topic, SharedSelection selection) {
+        return selection.isEmpty() && mayRepartition(topic)
+                ? SharedSelection.again(List.of(new AmongPartitions(AmongPartitions.PREFIX, 1)))
+                : selection;
+    }
+
     /** Adds the current counts, so that a repetition of the message goes to the same partitions. */
     public SharedSelection pin(Topic topic, SharedSelection selection) {
         if (grown.isEmpty()) {

@@ -2,6 +2,7 @@ package io.carillon.shard.outbox;
 
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PublishSequence;
@@ -214,9 +215,13 @@ public final class ShardOutbox {
         Map<Entry, SharedSelection> selections = new LinkedHashMap<>();
         for (Entry entry : entries) {
             boolean isNew = entry.row.picks().isEmpty();
+            Topic topic = entry.row.message().topic();
             SharedSelection selection =
                     isNew
-                            ? router.choose(entry.row.message().topic())
+                            ? shard.settings()
+                                    .features()
+                                    .layouts()
+                                    .explicit(topic, router.choose(topic))
                             : SharedSelection.again(entry.row.picks());
             if (isNew && !selection.isEmpty()) {
                 save(entry, entry.row.withPicks(selection.picks()));

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
@@ -119,6 +120,46 @@ class PartitionedQueueTest {
             bench.failOver();
         }
         bench.run(2_000);
+
+        assertEquals(8, bench.status().messages());
+    }
+
+    @Test
+    void aDelayedMessageThatTheNextLeaderRepeatsAfterGrowthIsQueuedOnce() {
+        bench.settings.put("delayed.enabled", true);
+        bench.settings.put("mqtt.queue.reserveBytes", "1KiB");
+        bench.settings.put("workQueues.full.filter", "q/#");
+        bench.settings.put("workQueues.full.maxBytes", "1KiB");
+        bench.settings.put("workQueues.full.partitions", 1);
+        bench.partitions = 1;
+        bench.start(false);
+        for (int i = 0; i < 8; i++) {
+            Wire device = new Wire(bench.nodes.machine(0), MqttVersion.V5, false);
+            device.send(
+                    new Connect(
+                            MqttVersion.V5,
+                            "d" + i,
+                            true,
+                            0,
+                            null,
+                            "app",
+                            null,
+                            ConnectProperties.DEFAULT));
+            device.send(
+                    new Publish(
+                            Message.of(Topic.of("$delayed/1/q/" + i), new byte[900]),
+                            QoS.EXACTLY_ONCE,
+                            false,
+                            false,
+                            1));
+        }
+        bench.await(() -> bench.status().messages() == 8);
+
+        bench.partitions = 4;
+        bench.declare();
+        bench.run(6_000);
+        bench.failOver();
+        bench.run(3_000);
 
         assertEquals(8, bench.status().messages());
     }
