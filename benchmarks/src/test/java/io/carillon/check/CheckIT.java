@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(CheckProgram.LOCK)
 @Order(CheckIT.FIRST)
+@Tag("soak")
 final class CheckIT {
     /** It takes longest: what else there is runs beside it. */
     static final int FIRST = 0;
@@ -30,7 +31,6 @@ final class CheckIT {
     Path folder;
 
     @Test
-    @Tag("cluster")
     void threeNodesKeepTheirPromisesWithFullQueues() throws Exception {
         String report = check(OPTIONS + "--seconds 40 --faults kill,restart");
         for (String limitHit :
@@ -46,7 +46,6 @@ final class CheckIT {
     }
 
     @Test
-    @Tag("soak")
     void threeNodesKeepTheirPromisesUnderAllFaults() throws Exception {
         check(OPTIONS + "--seconds 60 --faults all --network --disks");
     }

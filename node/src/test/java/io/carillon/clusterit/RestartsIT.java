@@ -12,6 +12,7 @@ import io.carillon.testing.cluster.Loopback;
 import io.carillon.testing.cluster.RunningCluster;
 import io.carillon.testing.cluster.WithClusters;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,7 @@ final class RestartsIT {
      * load balancer one connect for each that it was on.
      */
     @Test
+    @Tag("soak")
     void oneAfterTheOther() throws Exception {
         Cluster cluster = THREE.cluster();
         Traffic traffic = new Traffic(new LivingNodes(cluster.nodes()), MESSAGES_PER_SECOND);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithOwnNodes
 @Order(4)
 @Tag("cluster")
+@Tag("soak")
 final class StatefulSetIT {
     @TempDir Path folder;
     @AutoClose private final NodeClients clients = new NodeClients();

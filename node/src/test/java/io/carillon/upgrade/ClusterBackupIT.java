@@ -26,10 +26,12 @@ final class ClusterBackupIT {
     @TempDir Path folder;
 
     @Test
+    @Tag("soak")
     void fiveNodesWith16ShardsRestoreWholeOntoThreeWith64() throws IOException {
         String file = folder.resolve("backup.zip").toString();
         Nodes five = new Archive(Release.latest(), 5).begin(folder);
         try (five) {
+            five.cluster().tolerateStalls();
             five.use(nodes -> storeAndBackUp(nodes, file));
         }
         five.cluster().nodes().forEach(ClusterNode::loseDisk);
@@ -37,6 +39,23 @@ final class ClusterBackupIT {
         try (Nodes three =
                 new Nodes(five.folder(), new Archive(Release.latest(), 3), five.storedAt(), true)) {
             three.use(nodes -> restoreAndFind(nodes, file));
+        }
+    }
+
+    @Test
+    void aStandaloneNodeWith16ShardsRestoresWholeInto5() throws IOException {
+        String file = folder.resolve("backup.zip").toString();
+        Archive standalone = new Archive(Release.latest(), 1);
+        Nodes lost = standalone.begin(folder);
+        try (lost) {
+            lost.use(nodes -> storeAndBackUp(nodes, file));
+        }
+        lost.node(0).loseDisk();
+        try (Nodes nodes = new Nodes(lost.folder(), standalone, lost.storedAt(), true)) {
+            restoreStandalone(nodes, 5, file);
+            for (Part part : Part.ALL) {
+                nodes.use(part::find);
+            }
         }
     }
 
@@ -51,10 +70,7 @@ final class ClusterBackupIT {
         }
         try (Nodes nodes =
                 new Nodes(lost.folder(), new Archive(release, 1), lost.storedAt(), true)) {
-            nodes.node(0).configure(List.of("cluster.shards=" + shards));
-            nodes.node(0).command("--restore", archive.backup().toString());
-            nodes.launch();
-            nodes.use(Nodes::awaitReady);
+            restoreStandalone(nodes, shards, archive.backup().toString());
             assertEquals(release.featureLevel(), nodes.node(0).metric("carillon_feature_level"));
             for (Part part : archive.parts()) {
                 nodes.use(part::find);
@@ -62,8 +78,14 @@ final class ClusterBackupIT {
         }
     }
 
+    private static void restoreStandalone(Nodes nodes, int shards, String file) throws IOException {
+        nodes.node(0).configure(List.of("cluster.shards=" + shards));
+        nodes.node(0).command("--restore", file);
+        nodes.launch();
+        nodes.use(Nodes::awaitReady);
+    }
+
     private void storeAndBackUp(Nodes nodes, String file) throws IOException {
-        nodes.cluster().tolerateStalls();
         nodes.launch();
         nodes.awaitCalm();
         for (Part part : Part.ALL) {
