@@ -100,12 +100,10 @@ public final class Baseline {
                         (what, now) -> {
                             long allowance =
                                     switch (what) {
-                                        case "SESSIONS",
-                                                "SUBSCRIPTIONS",
-                                                "sessions rows",
-                                                "subscriptions rows",
-                                                "queue-states rows" ->
+                                        case "SESSIONS", "sessions rows", "queue-states rows" ->
                                                 queues;
+                                        // Each has up to three filters.
+                                        case "SUBSCRIPTIONS", "subscriptions rows" -> 3 * queues;
                                         // A session keeps the number of its last QoS 2 message.
                                         case "inbound rows" -> run.plan.has(Feature.BRIDGE) ? 1 : 0;
                                         case "SESSIONS_BYTES" -> queues * 2_000;
