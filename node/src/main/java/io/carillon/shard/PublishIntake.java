@@ -264,6 +264,7 @@ final class PublishIntake {
             arrival.done(dropped ? RetainedStore.FULL : rejectedBefore(sequence, via));
         } else if (unstored
                 && (arrival.purpose instanceof Purpose.Matching
+                        || arrival.purpose instanceof Purpose.Retaining
                         || arrival.purpose instanceof Purpose.Appending)
                 && deduplication.isOvertaken(
                         publication, sequence, via, Rejections.unstored(via))) {

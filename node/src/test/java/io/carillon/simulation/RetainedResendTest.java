@@ -1,0 +1,47 @@
+package io.carillon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.Publication;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A rejected retained message that is repeated behind a later one. */
+class RetainedResendTest {
+    private final Testbed bed = new Testbed(1, true, Map.of("cluster.shards", 1), _ -> {});
+    private final List<Boolean> stored = new ArrayList<>();
+
+    @Test
+    void itDoesNotReplaceTheLaterValue() {
+        bed.step(5_000);
+        DiskSpace disk = bed.node(bed.leaderOf(0)).shards().diskSpace();
+        disk.setPeers(
+                new DiskSpace.Peers(BitSet.valueOf(new long[] {1}), new BitSet(), List.of("n")));
+        retain(1, false);
+        disk.setPeers(DiskSpace.Peers.NONE);
+        retain(2, false);
+
+        retain(1, true);
+        retain(2, true);
+
+        assertEquals(List.of(false, true, false, true), stored);
+    }
+
+    private void retain(int number, boolean repeat) {
+        Message message = Message.of(Topic.of("state"), new byte[number]);
+        bed.publish(
+                bed.leaderOf(0),
+                new Publication(message, QoS.EXACTLY_ONCE, true, "device")
+                        .with(new PublishSequence(7, number, repeat)),
+                outcome -> stored.add(outcome.isSuccess()));
+        bed.step(300);
+    }
+}
