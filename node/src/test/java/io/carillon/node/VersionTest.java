@@ -59,7 +59,7 @@ final class VersionTest {
     /** Otherwise there is no rolling upgrade, or no rollback. */
     @Test
     void sharesAClusterWithThePreviousRelease() throws IOException {
-        Release previous = Release.parse("0.1.0-SNAPSHOT");
+        Release previous = Release.parse("0.2.0");
         Release current = Release.parse(declared());
 
         assertTrue(current.compareTo(previous) > 0);
