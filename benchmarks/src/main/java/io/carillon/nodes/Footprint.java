@@ -1,14 +1,11 @@
 package io.carillon.nodes;
 
+import io.carillon.storage.FileTree;
 import io.carillon.testing.Commands;
 import io.carillon.testing.HarnessException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Measures the heap and the disk space of a node's process. */
 public final class Footprint {
@@ -34,25 +31,10 @@ public final class Footprint {
 
     /** Bytes of all files of a folder. */
     public static long diskBytes(Path folder) {
-        // Files.walk fails if a compaction deletes a file that it has listed.
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.mapToLong(Footprint::bytes).sum();
-        } catch (IOException | UncheckedIOException e) {
-            throw new HarnessException(folder + " cannot be looked at: " + e, e);
-        }
-    }
-
-    private static long bytes(Path file) {
         try {
-            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                return diskBytes(file);
-            }
-            return Files.isRegularFile(file) ? Files.size(file) : 0;
-        } catch (NoSuchFileException e) {
-            // The node has deleted it meanwhile.
-            return 0;
+            return FileTree.bytes(folder.toRealPath());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new HarnessException("cannot measure " + folder + ": " + e, e);
         }
     }
 }

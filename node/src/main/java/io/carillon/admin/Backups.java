@@ -7,6 +7,7 @@ import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.ListBackupsResponse;
 import io.carillon.api.v1.StoredBackup;
 import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.storage.FileTree;
 import io.carillon.storage.PrivateFolder;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.rocks.RocksStore;
@@ -15,6 +16,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -144,13 +146,13 @@ public final class Backups {
     }
 
     private void make(Copy copy) throws IOException {
-        delete(copy.part()); // of a process that ended meanwhile
+        FileTree.delete(copy.part()); // of a process that ended meanwhile
         try {
             store.copyTo(copy.part());
             write(copy.part().resolve(NOTE));
             Files.move(copy.part(), copy.target());
         } finally {
-            delete(copy.part());
+            FileTree.delete(copy.part());
         }
     }
 
@@ -169,7 +171,11 @@ public final class Backups {
         try (Stream<Path> folders = Files.exists(dir) ? Files.list(dir) : Stream.empty()) {
             for (Path folder : folders.toList()) {
                 if (isCopy(folder) && !folder.getFileName().toString().startsWith(".")) {
-                    found.add(describe(folder));
+                    try {
+                        found.add(describe(folder));
+                    } catch (NoSuchFileException _) {
+                        // Deleted since it was listed.
+                    }
                 }
             }
         } catch (IOException | UncheckedIOException e) {
@@ -224,29 +230,12 @@ public final class Backups {
                 .build();
     }
 
-    /** Deletes a directory tree, if it exists. */
-    public static void delete(Path folder) throws IOException {
-        List<Path> all = all(folder);
-        for (Path each : all) {
-            Files.deleteIfExists(each);
-        }
-    }
-
+    /** The size is informational, so an unreadable file does not fail the call. */
     private static long bytes(Path folder) {
         try {
-            return all(folder).stream().mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException e) {
-            return 0; // renamed in the meantime
-        }
-    }
-
-    /** All below a folder and itself, the innermost first; nothing if it isn't there. */
-    private static List<Path> all(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.sorted(Comparator.reverseOrder()).toList();
+            return FileTree.bytes(folder);
+        } catch (IOException _) {
+            return 0;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.carillon.logging.Logging;
 import io.carillon.node.deployment.StartException;
 import io.carillon.node.training.FleetProcess;
 import io.carillon.node.training.TrainingCertificates;
+import io.carillon.storage.FileTree;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,12 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The training run of {@code bin/carillon --make-aot}: one node, or a cluster of three in this
@@ -152,10 +151,6 @@ final class AotTraining implements AutoCloseable {
     @Override
     public void close() throws IOException {
         brokers.reversed().forEach(Broker::close);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileTree.delete(directory);
     }
 }

@@ -1,6 +1,5 @@
 package io.carillon.node;
 
-import io.carillon.admin.Backups;
 import io.carillon.admin.backup.BackupFile;
 import io.carillon.api.v1.BackupManifest;
 import io.carillon.auth.stored.AccessTables;
@@ -15,6 +14,7 @@ import io.carillon.metadata.store.LocalCopy;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.reshard.Resharder;
 import io.carillon.shard.reshard.RestoreOptions;
+import io.carillon.storage.FileTree;
 import io.carillon.storage.PrivateFolder;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -110,7 +110,7 @@ final class BackupRestore {
                 warnOfExpiry(result, "restore with --renew-sessions");
                 return 0;
             } finally {
-                Backups.delete(trial);
+                FileTree.delete(trial);
             }
         } catch (FileSystemException e) {
             throw new StartException(
@@ -187,7 +187,7 @@ final class BackupRestore {
                 Instant.ofEpochSecond(manifest.getSnapshotsFrom().getSeconds()),
                 backup.shards(),
                 shards);
-        Backups.delete(staging);
+        FileTree.delete(staging);
         try {
             Resharder.Result result = fill(backup, staging, shards);
             keepBridgePrefix(backup);
@@ -212,7 +212,7 @@ final class BackupRestore {
                     result, "empty the data directory and restore again with --renew-sessions");
             warnOfHeap(result.inHeap());
         } finally {
-            Backups.delete(staging);
+            FileTree.delete(staging);
         }
     }
 

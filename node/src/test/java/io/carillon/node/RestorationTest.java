@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.node.deployment.StartException;
+import io.carillon.storage.FileTree;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.Carillonctl;
@@ -398,11 +399,13 @@ final class RestorationTest {
     /** With their sizes. */
     private static Map<String, Long> files(Path folder) throws IOException {
         Map<String, Long> files = new TreeMap<>();
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.filter(Files::isRegularFile).toList()) {
-                files.put(folder.relativize(each).toString(), Files.size(each));
-            }
-        }
+        FileTree.list(folder)
+                .forEach(
+                        (path, file) -> {
+                            if (file.isRegularFile()) {
+                                files.put(folder.relativize(path).toString(), file.size());
+                            }
+                        });
         return files;
     }
 

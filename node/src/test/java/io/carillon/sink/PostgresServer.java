@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.e2e.broker.Pki;
+import io.carillon.storage.FileTree;
 import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -194,8 +194,6 @@ public final class PostgresServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
-        try (Stream<Path> all = Files.walk(folder)) {
-            all.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
-        }
+        FileTree.list(folder).descendingKeySet().forEach(each -> each.toFile().delete());
     }
 }

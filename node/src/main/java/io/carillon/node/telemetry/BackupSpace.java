@@ -1,14 +1,12 @@
 package io.carillon.node.telemetry;
 
+import io.carillon.storage.FileTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Measures what backups occupy on the store's disk, beyond the files that they share with it. */
 public final class BackupSpace {
@@ -21,14 +19,14 @@ public final class BackupSpace {
         this.backupDir = backupDir;
     }
 
-    /** Blocks on the disk. Returns the previous value if a file vanishes during the measurement. */
+    /** Blocks on the disk. Returns the previous value after an I/O error. */
     public long bytes() {
         try {
             // The default is in the data directory; another one may be a network mount that hangs.
             lastBytes =
                     backupDir.startsWith(dataDir) && Files.isDirectory(backupDir) ? measure() : 0;
             return lastBytes;
-        } catch (IOException | UncheckedIOException _) {
+        } catch (IOException _) {
             return lastBytes;
         }
     }
@@ -42,14 +40,15 @@ public final class BackupSpace {
     /** Sizes by inode, so that hard links count once. */
     private static Map<Object, Long> files(Path directory) throws IOException {
         Map<Object, Long> sizes = new HashMap<>();
-        try (Stream<Path> paths = Files.walk(directory)) {
-            for (Path path : paths.toList()) {
-                BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-                if (file.isRegularFile()) {
-                    sizes.put(Objects.requireNonNullElse(file.fileKey(), path), file.size());
-                }
-            }
-        }
+        FileTree.list(directory)
+                .forEach(
+                        (path, file) -> {
+                            if (file.isRegularFile()) {
+                                sizes.put(
+                                        Objects.requireNonNullElse(file.fileKey(), path),
+                                        file.size());
+                            }
+                        });
         return sizes;
     }
 }

@@ -18,6 +18,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.node.HangingDiskNode;
+import io.carillon.storage.FileTree;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.RawConnection;
 import io.carillon.testing.UserClient;
@@ -36,7 +37,6 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -419,14 +419,12 @@ final class AlertDrillsIT extends AccessFixture {
         start();
         ok("POST publish/a?qos=1&retain=true", "unflushed");
         drill.hold(6).quiet(6);
-        Path store;
-        try (Stream<Path> files = Files.walk(folder)) {
-            store =
-                    files.filter(file -> file.endsWith("CURRENT"))
-                            .findFirst()
-                            .orElseThrow()
-                            .getParent();
-        }
+        Path store =
+                FileTree.list(folder).keySet().stream()
+                        .filter(file -> file.endsWith("CURRENT"))
+                        .findFirst()
+                        .orElseThrow()
+                        .getParent();
         Path moved = Files.move(store, folder.resolve("unmounted"));
         ctl.expect(1, "", "backup", "flush"); // makes the store create a file
         try (UserClient client = connect(null, null)) {

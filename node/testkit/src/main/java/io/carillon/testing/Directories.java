@@ -2,8 +2,9 @@ package io.carillon.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Deletes directory trees. */
@@ -12,13 +13,15 @@ public final class Directories {
 
     /** Does nothing if the directory does not exist. */
     public static void delete(Path directory) {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+        try {
+            if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+                try (Stream<Path> entries = Files.list(directory)) {
+                    entries.toList().forEach(Directories::delete);
+                }
             }
+            Files.delete(directory);
+        } catch (NoSuchFileException _) {
+            // It never existed, or an exiting process has deleted it.
         } catch (IOException e) {
             throw new HarnessException("cannot delete " + directory + ": " + e, e);
         }

@@ -1,15 +1,13 @@
 package io.carillon.storage.rocks;
 
+import io.carillon.storage.FileTree;
 import io.carillon.storage.PrivateFolder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** The file operations with which a node recovers from a failed or corrupt store. They block. */
 public final class StoreFiles {
@@ -75,13 +73,7 @@ public final class StoreFiles {
 
     /** Deletes the first store last, since it marks the quarantine. */
     public void deleteQuarantine() throws IOException {
-        try (Stream<Path> files = Files.walk(quarantine)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (UncheckedIOException e) {
-            throw new IOException(e);
-        }
+        FileTree.delete(quarantine);
     }
 
     private static void sync(Path directory) throws IOException {
