@@ -244,6 +244,7 @@ public final class ClusterMember {
                     MissingNodes.watch(loop, members, settings);
                 });
         StuckMigrations.watch(loop, members, hazelcast);
+        ForgottenMaster.watch(loop, hazelcast);
     }
 
     private void lifecycle(LifecycleEvent event) {
