@@ -95,6 +95,8 @@
     <!-- The tags that the default tier excludes: see node/design/testing.md. -->
     <tests.leftOut>slow,programs,soak,cluster &amp; !smoke</tests.leftOut>
     <tests.all>false</tests.all>
+    <!-- Hashing all libraries for the bill of materials takes most of a minute. -->
+    <bom.skip>true</bom.skip>
   </properties>
 
   <dependencyManagement>
@@ -758,6 +760,7 @@
       <properties>
         <tests.leftOut>soak</tests.leftOut>
         <tests.all>true</tests.all>
+        <bom.skip>false</bom.skip>
       </properties>
     </profile>
     <!-- Error Prone and NullAway, which take longer than the compiler itself. `.ci/lint` runs them. -->

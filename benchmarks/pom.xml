@@ -129,7 +129,7 @@
             <configuration>
               <skip>${tests.all}</skip>
               <target>
-                <echo>Not run: tests with clusters or other programs, and the linters.</echo>
+                <echo>Not run: slow tests, tests with clusters or other programs, and the linters.</echo>
                 <echo>.ci/run installs what they need (Debian, as root) and runs them; .ci/soak runs the long, randomized tests.</echo>
               </target>
             </configuration>

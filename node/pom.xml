@@ -221,8 +221,7 @@
 
   <build>
     <plugins>
-      <!-- What is in the distribution, by name, version, licence and hash: bom.json, of CycloneDX. Made with
-           the tests only: it asks for the descriptions of everything, and whoever just starts does not wait. -->
+      <!-- The bill of materials, bom.json, in CycloneDX format. Written by -Pall and node/package. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -238,6 +237,7 @@
               <outputFormat>json</outputFormat>
               <includeTestScope>false</includeTestScope>
               <includeProvidedScope>false</includeProvidedScope>
+              <skip>${bom.skip}</skip>
               <skipNotDeployed>false</skipNotDeployed>
             </configuration>
           </execution>

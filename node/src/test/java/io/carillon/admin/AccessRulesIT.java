@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * when the file changes. The user {@code ann} has a certificate, devices have a password.
  */
 @WithOwnNodes
+@Tag("slow")
 final class AccessRulesIT {
     private static final long DEADLINE_SECONDS = 20;
     private static final String PASSWORD = "secret";

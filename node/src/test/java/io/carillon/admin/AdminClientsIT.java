@@ -34,11 +34,13 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Tests what operators do with clients, their sessions and queues, at whatever node they ask. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class AdminClientsIT {
     private static final int ADMINISTRATIVE_ACTION = 0x98;
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options of {@code bin/carillon}, and what it says where it cannot start. */
 @WithOwnNodes
+@Tag("slow")
 final class CommandLineIT {
     private static final Path LAUNCHER = Path.of("target/carillon/bin/carillon").toAbsolutePath();
 

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what MQTT 5.0 messages carry beside their payload. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class PropertiesIT {
     private static final Properties ALL =
             new Properties(

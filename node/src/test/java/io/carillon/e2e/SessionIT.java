@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions that are resumed, thrown away, taken over and expire. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class SessionIT {
     private static final int SESSION_TAKEN_OVER = 0x8E;
 

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shared subscriptions, subscription identifiers and no local. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class SubscriptionIT {
     private final Broker broker;
     private final String topic = Names.topic();

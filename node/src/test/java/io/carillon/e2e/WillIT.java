@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wills of clients that vanish, and of those that say good-bye. */
 @OnOneAndThreeNodes
+@Tag("slow")
 final class WillIT {
     private final Broker broker;
     private final Link link;

@@ -42,10 +42,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each attack meets its guard, a number counts it, and somebody else is served all the while. */
+@Tag("slow")
 final class AttackTest {
     private static final int ATTACKERS = 50;
     private static final String SOON = "mqtt.connectTimeout=1s";

@@ -41,12 +41,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients that were let in, and take more than is theirs; somebody else is served all the while.
  */
+@Tag("slow")
 final class InsiderTest {
     private static final String PROTOCOL_ERRORS =
             "carillon_disconnects_total{cause=\"protocol-error\"}";

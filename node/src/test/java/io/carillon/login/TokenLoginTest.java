@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ final class TokenLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void keysChangeWhileTheNodeRuns() throws Exception {
         assertEquals(SUCCESS, connectWith(issuer.token("ann")));
         TokenIssuer next = TokenIssuer.rs256("2027-01");
@@ -96,6 +98,7 @@ final class TokenLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void theConnectionEndsWithTheToken() throws Exception {
         CompletableFuture<Throwable> end = new CompletableFuture<>();
         // The first login waits for the keys, which can take longer than the token lasts.

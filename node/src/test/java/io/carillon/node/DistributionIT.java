@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ final class DistributionIT {
 
     /** The bill of materials, in CycloneDX's format. */
     @Test
+    @Tag("slow")
     void saysWhatIsInIt() throws Exception {
         Map<String, Object> bill =
                 JSONObjectUtils.parse(Files.readString(DISTRIBUTION.resolve("bom.json")));

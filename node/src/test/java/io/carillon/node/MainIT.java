@@ -36,11 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process: what it prints, and how it ends. */
 @WithOwnNodes
+@Tag("slow")
 final class MainIT {
     private static final String WEBSOCKET = "listeners.websocket.bind=127.0.0.1:0";
 

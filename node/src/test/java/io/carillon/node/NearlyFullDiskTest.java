@@ -22,10 +22,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that every report of a full disk names the disk and the setting. */
+@Tag("slow")
 final class NearlyFullDiskTest {
     private static final String KEY = "storage.diskFreeMin";
 

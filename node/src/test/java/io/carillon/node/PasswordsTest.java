@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with passwords at a whole node, which has the configuration that the manual shows. */
+@Tag("slow")
 final class PasswordsTest {
     private static final byte[] PENCIL = "pencil".getBytes(UTF_8);
     private static final List<String> METER_HASHES =

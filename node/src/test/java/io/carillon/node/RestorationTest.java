@@ -49,12 +49,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code carillonctl backup}: a node goes back to what it had, and forth again. */
+@Tag("slow")
 final class RestorationTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
 

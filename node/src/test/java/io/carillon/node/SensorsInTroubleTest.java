@@ -8,9 +8,11 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import io.carillon.testing.SnSocket;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sensors when datagrams are lost or doubled, power fails, and clients do as they do. */
+@Tag("slow")
 final class SensorsInTroubleTest extends AmongSensors {
     private static final int WAIT_SECONDS = 20;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * MQTT-SN 1.2 byte for byte, as its section 5 lays packets out: a whole node, and at its other side
  * a client of MQTT that somebody else has made.
  */
+@Tag("slow")
 final class SensorsTest extends AmongSensors {
     private static final int WAIT_SECONDS = 20;
 

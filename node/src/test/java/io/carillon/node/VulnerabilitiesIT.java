@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Checks the bill of materials, and the libraries embedded in it, against the lists in {@code .ci}.
  */
+@Tag("slow")
 final class VulnerabilitiesIT {
     private static final Path SBOM = Path.of("target/carillon/bom.json");
     private static final Path LIST = Path.of("../.ci/vulnerabilities.tsv");

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queued messages that their client may not read for now. Topic x starts out denied. */
+@Tag("slow")
 class WithheldBacklogTest {
     private TestNode node;
     private RestrictedClient client;

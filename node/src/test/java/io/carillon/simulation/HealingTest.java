@@ -11,9 +11,11 @@ import io.carillon.simulation.world.SimNode;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replicas of a node that stays down are rebuilt on the others. */
+@Tag("slow")
 class HealingTest {
     private static final long REPLACE_AFTER_MILLIS = 10_000;
     private static final long HEALED_MILLIS_MAX = 40_000;

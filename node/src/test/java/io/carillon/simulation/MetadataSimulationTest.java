@@ -24,11 +24,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The metadata store under faults. {@code -Dcarillon.seeds=100} runs more seeds. */
+@Tag("slow")
 class MetadataSimulationTest {
     private static final byte[] VALUE = {'1'};
 

@@ -10,6 +10,7 @@ import io.carillon.testing.Seeds;
 import io.carillon.testing.Tiers;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The majority serves during a partition, within the same simulated time at any cluster size.
  * {@code -Dcarillon.seeds=20} runs so many seeds, from {@code -Dcarillon.firstSeed} on.
  */
+@Tag("slow")
 class PartitionTest {
     /** The stalled node renews a promise as it wakes after 4.75 s; that lasts 5 s. */
     private static final long SERVED_MILLIS_MAX = 11_000;

@@ -8,6 +8,7 @@ import io.carillon.simulation.world.SimOperator;
 import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * seen are waits of the nodes for each other, whatever this machine does. {@code
  * -Dcarillon.seeds=50} runs so many of each, from {@code -Dcarillon.firstSeed} on.
  */
+@Tag("slow")
 class PlannedWorkTest {
     /** A fifth of a second is the network's and the disks' of this simulation. */
     private static final long GAP_MILLIS_MAX = 500;

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two of seven nodes die, and with them the quorum of shard 0. */
+@Tag("slow")
 class QuorumLossTest {
     private static final int DEAD_SHARD = 0;
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ final class HttpSinkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {401, 404, 503})
+    @Tag("slow")
     void whatMayPassLaterIsTriedAgainUnderTheSameId(int status) throws Exception {
         service.reply(_ -> Reply.of(status));
         start();
@@ -124,6 +126,7 @@ final class HttpSinkTest {
     }
 
     @Test
+    @Tag("slow")
     void aMessageThatAlwaysCausesAServerErrorIsRejected() throws Exception {
         service.reply(post -> post.body().equals("bad") ? Reply.of(500) : Reply.OK);
         start();

@@ -14,10 +14,12 @@ import io.carillon.testing.AdminCalls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sinks and bridges that are created, changed and deleted while a node runs. */
+@Tag("slow")
 final class ManagedConnectorsTest {
     @TempDir Path folder;
 

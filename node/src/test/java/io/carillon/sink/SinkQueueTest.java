@@ -40,12 +40,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The queues of a sink: what enters them, what they outlive, and what happens when they are full.
  */
+@Tag("slow")
 final class SinkQueueTest {
     private static final Message MESSAGE = Message.of(Topic.of("a/1"), new byte[] {'x'});
 

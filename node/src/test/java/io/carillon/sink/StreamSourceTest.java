@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sinks, work queues and bridges read a stream's history, and then follow it. */
+@Tag("slow")
 final class StreamSourceTest {
     private static final String SOURCE = "$stream/s@earliest/dev/#";
     private static final int STORED = 30;

@@ -8,9 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts the work that leader changes and joins cause when a shard has many routes. */
+@Tag("slow")
 class LargeSourcesTest extends ThreeNodes {
     private static final int STRINGS = 20_000;
     private static final int CHANGES_PER_TURN_MAX = 1_024;

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages that are larger than what a peer's gRPC takes at once. */
+@Tag("slow")
 class LargeMessagesTest {
     private static final int MIB = 1 << 20;
 

@@ -30,11 +30,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Mutual TLS on Hazelcast's port. */
 @Timeout(120)
+@Tag("slow")
 final class MemberTlsTest {
     private static final Greeting.Details WITH_TLS =
             new Greeting.Details(true, "5.7", Cards.card(1).peer());

@@ -23,7 +23,7 @@ public final class Cases {
     private Cases() {}
 
     public static LongStream seeds() {
-        return Seeds.range(1, 20);
+        return Seeds.tiered(1, 20);
     }
 
     public static RandomGenerator random(long seed) {

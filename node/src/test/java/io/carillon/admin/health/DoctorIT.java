@@ -25,11 +25,13 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Doctor, warnings and canary on a standalone node. */
 @WithOwnNodes
+@Tag("slow")
 final class DoctorIT {
     private static final String SECRET = "s3cr3t";
 

@@ -29,10 +29,12 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies random operator actions, and compares clients, explain and dry runs with a model. */
+@Tag("slow")
 final class AccessModelTest extends AccessFixture {
     private static final int STEPS = 40;
     private static final String END = "end";

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Delayed messages are listed and canceled by topic and user. */
+@Tag("slow")
 final class DelayedSelectionTest {
     private final Map<String, String> secrets = new HashMap<>();
 

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lists and searches of clients whose sessions are on disk. */
+@Tag("slow")
 final class EvictedClientsTest {
     @AutoClose private final HttpNode node;
 

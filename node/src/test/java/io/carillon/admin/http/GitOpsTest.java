@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** carillonctl export and apply, with the example of the manual. */
+@Tag("slow")
 final class GitOpsTest {
     @TempDir Path folder;
     private HttpNode node;

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets in over HTTP, and how much one may ask. */
+@Tag("slow")
 final class HttpGuardsTest {
     private static final String CALLER = "POST UserService/GetCaller";
 

@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams through carillonctl and HTTP. */
+@Tag("slow")
 final class ManagedStreamTest {
     private static final String CREATE = "stream create s --set filter=dev/#";
     private static final String MESSAGES = "GET streams/s/messages?";

@@ -21,10 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Work queues that are created, changed and deleted while a node runs. */
+@Tag("slow")
 final class ManagedWorkQueueTest {
     private static final String CREATE = "work-queue create q --set filter=jobs/#";
     private static final String FILTER = "$share/q/jobs/#";

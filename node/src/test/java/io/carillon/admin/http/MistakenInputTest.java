@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class MistakenInputTest extends AccessFixture {
     private static final String RULES = "'rules':[{'deny':'all','topics':['keys/#']}]";
     private static final List<String> RESOURCES =

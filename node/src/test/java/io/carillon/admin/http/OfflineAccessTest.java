@@ -30,9 +30,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Authorization of what offline clients have left behind. */
+@Tag("slow")
 final class OfflineAccessTest extends AccessFixture {
     @Test
     void delayedMessagesAndWillsFollowTheirAuthorsAccountsAcrossARestart() throws Exception {

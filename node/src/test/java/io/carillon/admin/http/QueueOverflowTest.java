@@ -15,11 +15,13 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The disk budget and protected classes, from the configuration to what operators see. */
+@Tag("slow")
 final class QueueOverflowTest extends AccessFixture {
     @Test
     void finalizeEnablesBorrowingAndACutBackLeavesAVisibleGap() throws Exception {

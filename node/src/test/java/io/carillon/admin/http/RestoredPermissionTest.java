@@ -13,11 +13,13 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A connected client loses a permission and gets it back. */
+@Tag("slow")
 final class RestoredPermissionTest extends AccessFixture {
     private static final int ORDERS = 200;
     private static final String DENY = "{'rules':[{'deny':'subscribe','topics':['in/orders/#']}]";

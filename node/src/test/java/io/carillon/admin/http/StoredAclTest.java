@@ -9,10 +9,12 @@ import io.carillon.testing.UserClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class StoredAclTest extends AccessFixture {
     @Test
     void changesApplyToConnectedClientsAndExplainNamesTheRule() throws Exception {

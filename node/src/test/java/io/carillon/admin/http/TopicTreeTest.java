@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class TopicTreeTest {
     }
 
     @Test
+    @Tag("slow")
     void aPageThatExhaustsItsReadsIsContinued() throws Exception {
         try (HttpNode node = new HttpNode(data, "cluster.shards=1")) {
             List<String> large = IntStream.range(0, 70).mapToObj("t%02d"::formatted).toList();

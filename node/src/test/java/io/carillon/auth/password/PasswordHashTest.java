@@ -71,6 +71,7 @@ final class PasswordHashTest {
     /** However a client writes it. Source: RFC 4013, 3. */
     @ParameterizedTest
     @CsvSource({"I\u00adX, IX", "\u2168, IX", "\u00aa, a", "a\u00a0b, a b", "u\u0308, \u00fc"})
+    @Tag("slow")
     void scramPreparesPasswords(String stored, String shown) throws PasswordFileException {
         for (String text : PasswordFile.hash(stored.getBytes(UTF_8), true)) {
             PasswordHash hash = PasswordHash.parse(text);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,6 +154,7 @@ final class ScramTest {
 
     /** Who asks for all challenges first, and answers then, has no more guesses than others. */
     @Test
+    @Tag("slow")
     void manyGuessesAtOnceAreHeldOff() {
         ScramAuthenticator method = new ScramAuthenticator("SHA-256", file, failures(10), counts);
         ScramClient guess = new ScramClient("SHA-256", USER, "pen", "abc");

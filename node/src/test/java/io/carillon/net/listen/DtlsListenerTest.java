@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DTLS, with clients by the JDK's own. */
+@Tag("slow")
 final class DtlsListenerTest {
     private static final int HELLO_VERIFY_REQUEST = 3;
     private static final int SERVER_HELLO = 2;

@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Devices that ask for small TLS records. The JDK's client does where the build sets {@code
  * jsse.enableMFLExtension}.
  */
+@Tag("slow")
 final class SmallRecordsTest {
     /** What AES-GCM adds to a record, with the JDK's padding in TLS 1.3. */
     private static final int OVERHEAD_BYTES = 33;

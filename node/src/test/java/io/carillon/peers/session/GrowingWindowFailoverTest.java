@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A persistent session's window grows, and its leader changes. */
+@Tag("slow")
 class GrowingWindowFailoverTest {
     private static final int RECEIVE_MAXIMUM = 400;
     private static final int MESSAGES = 8_000;

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs all standalone cells and, with {@code -Pall}, a sample of the clustered ones, or the cells
- * whose name contains a match of {@code -Dcarillon.cell=REGEX}.
+ * Runs a sample of the standalone cells; with {@code -Pall}, all of them and a sample of the
+ * clustered ones; or the cells whose name contains a match of {@code -Dcarillon.cell=REGEX}.
  */
 class PublishMatrixTest {
     private static final Map<PublishEntry, String> WITHOUT_ROW =
@@ -68,17 +68,19 @@ class PublishMatrixTest {
         boolean complete = !selection.isEmpty();
         List<Cell> cells =
                 Cell.all().stream()
-                        .filter(
-                                cell ->
-                                        complete
-                                                || !cell.clustered()
-                                                || (Tiers.includesClusters() && isSampled(cell)))
+                        .filter(cell -> complete || isInTier(cell))
                         .filter(cell -> pattern.matcher(cell.toString()).find())
                         .toList();
         assertFalse(cells.isEmpty(), "no cell matches " + selection);
         long seed = Seeds.of(1).findFirst().orElseThrow();
         return cells.stream()
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> run(cell, seed)));
+    }
+
+    private static boolean isInTier(Cell cell) {
+        return Tiers.includesClusters()
+                ? !cell.clustered() || isSampled(cell)
+                : !cell.clustered() && isSampled(cell);
     }
 
     /** A cluster cell costs far more than a standalone one, so the sample takes diagonals. */

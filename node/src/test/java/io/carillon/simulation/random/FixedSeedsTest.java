@@ -7,15 +7,17 @@ import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
 import io.carillon.testing.Commands;
 import io.carillon.testing.Seeds;
+import io.carillon.testing.Tiers;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class FixedSeedsTest {
     static LongStream seeds() {
-        return Seeds.tiered(1, 30);
+        return Seeds.range(1, Tiers.includesClusters() ? 30 : 3);
     }
 
     @ParameterizedTest
@@ -36,6 +38,7 @@ class FixedSeedsTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherJvmGivesTheSameTrace() {
         Plan plan =
                 LongStream.iterate(1, seed -> seed + 1)

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ class JobFailureTest {
     /** Long topics make the backlog exceed what the dispatcher keeps in memory. */
     @ParameterizedTest
     @ValueSource(strings = {"wait", "restart", "expiry", "strategy"})
+    @Tag("slow")
     void postponedKeysWithLongBacklogsDelayOnlyThemselves(String event) {
         bench.strategy = Strategy.STICKY_TOPIC;
         bench.inflight = 1;

@@ -16,6 +16,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.matrix.Wire;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class PartitionedQueueTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STICKY_TOPIC", "STICKY_PUBLISHER"})
+    @Tag("slow")
     void growingUnderLoadKeepsEachKeysOrder(Strategy strategy) {
         bench.strategy = strategy;
         bench.inflight = 4;

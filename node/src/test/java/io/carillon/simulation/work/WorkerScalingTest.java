@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers that are added, replaced and removed. */
+@Tag("slow")
 class WorkerScalingTest {
     private final Bench bench = new Bench();
 

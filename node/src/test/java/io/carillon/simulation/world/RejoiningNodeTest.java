@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see when a node rejoins after a pause or partition. */
+@Tag("slow")
 class RejoiningNodeTest {
     private final World world = new World(1);
     private final SimCluster cluster = new SimCluster(world);

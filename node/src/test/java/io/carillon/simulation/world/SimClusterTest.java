@@ -36,9 +36,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each fault and operation of the kernel has its effect on the real broker. */
+@Tag("slow")
 class SimClusterTest {
     private final World world = new World(1);
     private final SimCluster cluster = new SimCluster(world);

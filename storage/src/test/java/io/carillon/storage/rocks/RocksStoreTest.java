@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class RocksStoreTest extends StoreContract {
     }
 
     @Test
+    @Tag("slow")
     void aLookUpDoesNotReadTheWholeFilterOfALargeTable() throws RocksDBException {
         try (Batch batch = store.newBatch()) {
             for (int i = 0; i < 500_000; i++) {

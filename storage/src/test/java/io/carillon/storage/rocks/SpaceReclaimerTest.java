@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class SpaceReclaimerTest {
     }
 
     @Test
+    @Tag("slow")
     void aQueueThatIsCutAtItsHeadStaysNearItsSizeAndKeepsItsMiddle() {
         put(0, 300);
         for (int head = 0; head < 400; head += 20) {

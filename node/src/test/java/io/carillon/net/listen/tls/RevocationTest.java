@@ -19,12 +19,14 @@ import java.nio.file.StandardOpenOption;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates that their authority has revoked. */
+@Tag("slow")
 final class RevocationTest {
     @TempDir Path folder;
     private TestPki pki;

@@ -18,11 +18,13 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS sessions that move between the listeners of two nodes. */
+@Tag("slow")
 final class SharedTicketsTest {
     private static final byte[] FIRST = {1};
     private static final byte[] SECOND = {2};

@@ -11,9 +11,11 @@ import io.carillon.api.v1.PutUserRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Manifests are written and read in parts. */
+@Tag("slow")
 final class StreamingTest {
     @Test
     void partsFormOneDocumentOfWhichNoPrefixIsAccepted() {
