@@ -17,8 +17,15 @@ public final class WillWindow {
     /** Wills that wait for a stalled receiver must not hold up the others. */
     private static final long STALL_MILLIS = 2_000;
 
+    /** Until that receiver responds, later wills would stall too, so time paces them instead. */
+    private static final long STALLED_PACE_MILLIS = 50;
+
     private final Loop loop;
     private final Set<Long> inFlight = new HashSet<>();
+
+    /** The wills that revealed the current stall. */
+    private final Set<Long> overdue = new HashSet<>();
+
     private final List<Runnable> waiting = new ArrayList<>();
     private Loop.@Nullable Timer stall;
 
@@ -34,7 +41,10 @@ public final class WillWindow {
         }
         waiting.add(task);
         if (stall == null) {
-            stall = loop.schedule(STALL_MILLIS, this::stalled);
+            stall =
+                    overdue.isEmpty()
+                            ? loop.schedule(STALL_MILLIS, this::stalled)
+                            : loop.schedule(STALLED_PACE_MILLIS, this::reopen);
         }
     }
 
@@ -44,6 +54,7 @@ public final class WillWindow {
 
     void end(long will) {
         inFlight.remove(will);
+        overdue.remove(will);
         if (stall != null && inFlight.size() < WILLS_MAX) {
             stall.cancel();
             release();
@@ -51,6 +62,11 @@ public final class WillWindow {
     }
 
     private void stalled() {
+        overdue.addAll(inFlight);
+        reopen();
+    }
+
+    private void reopen() {
         inFlight.clear();
         release();
     }

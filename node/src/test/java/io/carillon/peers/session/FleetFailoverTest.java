@@ -75,6 +75,12 @@ class FleetFailoverTest {
         cluster.runWithoutCommit();
 
         assertEquals(DEVICES - 33, leader.metrics.sessionsOnline.get());
+
+        for (int i = 0; i < 3; i++) {
+            cluster.clock.advanceMillis(50);
+            cluster.runWithoutCommit();
+        }
+        assertEquals(DEVICES - 33 - 3 * 16, leader.metrics.sessionsOnline.get());
     }
 
     private List<TestConnection> failOverWhileTheEdgeIsStalled() {
