@@ -220,12 +220,16 @@ public final class Rows {
         FieldWriter row = RowFormat.begin(10 + 32 * inbound.picks().size());
         row.putNumber(inbound.number());
         SelectedMember.putAll(row, inbound.picks());
+        if (inbound.fromBackup()) {
+            row.putFlag(true); // earlier releases ignore it
+        }
         return row.toBytes();
     }
 
     public static InboundRow decodeInbound(byte[] value) {
         FieldReader row = RowFormat.open(value);
-        return new InboundRow(row.getNumber(), SelectedMember.getAll(row));
+        return new InboundRow(
+                row.getNumber(), SelectedMember.getAll(row), !row.atEnd() && row.getFlag());
     }
 
     public static byte[] encode(DeduplicationRow origin) {

@@ -86,6 +86,9 @@ public final class Inbound {
         /** It was routed before its session's eviction, and has not been retransmitted since. */
         private boolean evicted;
 
+        /** It was restored from a backup, and has not been retransmitted since. */
+        private boolean fromBackup;
+
         private boolean restored;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
@@ -125,6 +128,7 @@ public final class Inbound {
         PublishSequence sequence = new PublishSequence(session, row.number(), true);
         Exchange exchange = new Exchange(packetId, sequence, row.picks());
         exchange.restored = true;
+        exchange.fromBackup = row.fromBackup();
         restored++;
         open(exchange);
         restore(row.number());
@@ -189,10 +193,12 @@ public final class Inbound {
     /**
      * Ends an exchange from before an eviction if the packet is a new message with its identifier,
      * as from a rebooted device. A retransmission would have DUP, or precede all new messages.
+     * After a restore, DUP alone decides, because the client has usually completed the exchange.
      */
     public void closeIfForgotten(Publish packet, Effects effects) {
-        Exchange known = pastRestored && !packet.dup() ? exchanges.get(packet.packetId()) : null;
-        if (known != null && known.evicted) {
+        Exchange known = packet.dup() ? null : exchanges.get(packet.packetId());
+        if (known != null && (known.fromBackup || (known.evicted && pastRestored))) {
+            cameAgain(known);
             close(known.packetId);
             effects.append(new InboundCompleted(session, known.packetId));
         }
@@ -248,6 +254,7 @@ public final class Inbound {
         }
         pastRestored |= exchange.sequence.number() > lastRestored;
         exchange.evicted = false;
+        exchange.fromBackup = false;
         exchange.message = packet.message();
         exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;

@@ -321,6 +321,34 @@ class ReshardTest {
         assertEquals(List.of("all=open", "all=new"), received(TestClient.durable(node, "member")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void packetIdentifiersThatWereReleasedAfterTheBackupCarryNewMessages(boolean evicted)
+            throws IOException {
+        if (evicted) {
+            node = TestNode.start(oldShards, TestNode.evicting(TestNode.SETTINGS, 0));
+        }
+        TestClient.durable(node, "reader").subscribe("all", QoS.EXACTLY_ONCE).vanish();
+        TestClient before = TestClient.durable(node, "p");
+        before.send(
+                exactlyOnce(1, "a", false), exactlyOnce(2, "b", false), exactlyOnce(3, "c", false));
+        before.vanish();
+        node.advanceSeconds(5);
+
+        reshard();
+        TestClient publisher = TestClient.durable(node, "p");
+        publisher.send(
+                exactlyOnce(3, "c", true), exactlyOnce(1, "d", false), exactlyOnce(2, "e", false));
+        assertEquals(List.of("pubrec #3", "pubrec #1", "pubrec #2"), publisher.take());
+
+        // A new exchange is deduplicated even without DUP.
+        node = node.crash();
+        TestClient.durable(node, "p").send(exactlyOnce(1, "d", false));
+        assertEquals(
+                List.of("all=a", "all=b", "all=c", "all=d", "all=e"),
+                received(TestClient.durable(node, "reader")));
+    }
+
     @Test
     void aPublisherWhoseSnapshotIsOlderLosesNoNewMessage() throws IOException {
         subscribeDevices();

@@ -37,6 +37,7 @@ final class StoredRowsTest {
     private static final Set<String> UNRELEASED =
             Set.of(
                     "Ban.exemptsAdmins",
+                    "InboundRow.fromBackup",
                     "StreamCursor.scope",
                     "StreamCursor.startedMillis",
                     "SubscriptionRow.access");

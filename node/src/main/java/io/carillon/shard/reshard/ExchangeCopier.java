@@ -67,7 +67,8 @@ final class ExchangeCopier {
         } else {
             InboundRow old = Rows.decodeInbound(value);
             InboundRow row =
-                    new InboundRow(old.number(), old.picks().stream().map(this::relocate).toList());
+                    new InboundRow(
+                            old.number(), old.picks().stream().map(this::relocate).toList(), true);
             target.batch().put(Spaces.INBOUND, newKey, Rows.encode(row));
         }
     }
