@@ -160,6 +160,10 @@ public enum Metric {
     SESSIONS_CONNECTED(GAUGE, "sessions.connected", "Durable sessions with a client connected"),
     SESSIONS_EVICTED(GAUGE, "sessions.evicted", "Offline sessions that are only on disk"),
     SESSION_LOADS(COUNTER, "session.loads", "Evicted sessions loaded from disk"),
+    BROADCASTS_DROPPED(
+            COUNTER,
+            "broadcasts.dropped",
+            "Broadcasts that a full queue dropped without notifying the publisher, counted per queue"),
     BROADCASTS_PENDING(
             GAUGE,
             "broadcasts.pending",

@@ -239,6 +239,7 @@ final class Counters {
                 .read(Metric.SESSIONS_EVICTED, shards.sessionsEvicted::get)
                 .read(Metric.SESSION_LOADS, shards.sessionLoads::sum)
                 .read(Metric.BROADCASTS_PENDING, shards.broadcastsPending::get)
+                .read(Metric.BROADCASTS_DROPPED, shards.broadcastDrops::count)
                 .read(Metric.SESSIONS_BYTES, shards.sessionBytes::get)
                 .read(Metric.SESSIONS_REFUSED, shards.sessionsRefused::sum)
                 .read(Metric.SESSIONS_EXPIRED, shards.sessionsExpired::sum)

@@ -59,6 +59,7 @@ public final class ShardMetrics {
     public final AtomicLong subscriptionsEvicted = new AtomicLong();
     public final LongAdder sessionLoads = new LongAdder();
     public final AtomicLong broadcastsPending = new AtomicLong();
+    public final BroadcastDrops broadcastDrops = new BroadcastDrops();
 
     /** What these take of the memory, as they are counted for their limits. */
     public final AtomicLong sessionBytes = new AtomicLong();

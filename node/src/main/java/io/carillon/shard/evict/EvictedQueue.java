@@ -92,6 +92,7 @@ final class EvictedQueue {
                         target);
         if (queued == null) {
             shard.metrics().queueFull.increment();
+            shard.metrics().broadcastDrops.add(client.id, broadcast.message().topic(), shard.now());
             shard.decided(client, broadcast.message().topic(), qos, DropRecord.Reason.QUEUE_FULL);
         } else {
             shard.queues().add(row.session().session(), queued);

@@ -141,6 +141,13 @@ final class Placement {
         if (place(publication, target, (DurableSubscriber) target.subscriber(), placed)) {
             shard.metrics().queued.increment();
             commits.await(placed);
+        } else {
+            shard.metrics()
+                    .broadcastDrops
+                    .add(
+                            target.subscriber().clientId(),
+                            publication.message().topic(),
+                            shard.now());
         }
     }
 
