@@ -90,6 +90,7 @@ final class Requests {
                     ListRetainedRequest.newBuilder()
                             .setFilter(withoutWildcards(rest))
                             .setPayloads(true)
+                            .setWholePayload(true)
                             .build();
             case DELETE_RETAINED ->
                     PublishRequest.newBuilder()

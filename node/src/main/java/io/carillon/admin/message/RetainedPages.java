@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads retained messages of all shards that this node leads, by topic. Blocks. */
 final class RetainedPages {
+    /** A response is copied several times on its way. */
+    private static final long WHOLE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+
     private final Shards shards;
     private final LedShards led;
 
@@ -44,20 +47,24 @@ final class RetainedPages {
             }
         }
         RetainedMessages.Builder page = RetainedMessages.newBuilder();
+        boolean whole = request.getWholePayload() && !filter.hasWildcard();
         int bytes = 0;
         while (!readers.isEmpty()
                 && page.getMessagesCount() < request.getPageSize()
                 && bytes <= AdminViews.PAGE_BYTES) {
             RetainedReader first = readers.remove();
-            RetainedRow row = first.take();
-            Message shown =
-                    AdminViews.message(row.message(), row.qos(), true, request.getPayloads())
-                            .build();
+            Message shown = view(first.take(), request.getPayloads(), whole).build();
             page.addMessages(shown);
             bytes += shown.getSerializedSize();
             add(first, readers);
         }
         return page.setMore(!readers.isEmpty()).setCoverage(led.coverage(covered)).build();
+    }
+
+    private static Message.Builder view(RetainedRow row, boolean payload, boolean whole) {
+        return whole && row.message().bytes() <= WHOLE_BYTES_MAX
+                ? AdminViews.wholeMessage(row.message(), row.qos(), true, payload)
+                : AdminViews.message(row.message(), row.qos(), true, payload);
     }
 
     /** Null if the shard is not led here any more. */

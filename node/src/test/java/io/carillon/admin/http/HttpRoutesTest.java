@@ -2,6 +2,7 @@ package io.carillon.admin.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -239,8 +241,26 @@ final class HttpRoutesTest {
             }
         }
         assertEquals("1000000", ok("GET retained/a", "").get("payloadBytes").getAsString());
-        node.send("GET retained/a", "", "Accept: application/octet-stream")
-                .assertProblem(409, "subscribe over MQTT for the full payload");
+    }
+
+    @Test
+    void aLargeRetainedPayloadIsReturnedWhole() throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (int bytes : new int[] {(256 << 10) + 1, 768 << 10, 1_000_000}) {
+                byte[] payload = new byte[bytes];
+                new Random(bytes).nextBytes(payload);
+                HttpRequest publish =
+                        HttpRequest.newBuilder(node.url().resolve("/api/v1/publish/a?retain&qos=1"))
+                                .POST(BodyPublishers.ofByteArray(payload))
+                                .build();
+                assertEquals(200, http.send(publish, BodyHandlers.discarding()).statusCode());
+                HttpRequest get =
+                        HttpRequest.newBuilder(node.url().resolve("/api/v1/retained/a"))
+                                .header("Accept", "application/octet-stream")
+                                .build();
+                assertArrayEquals(payload, http.send(get, BodyHandlers.ofByteArray()).body());
+            }
+        }
     }
 
     @Test

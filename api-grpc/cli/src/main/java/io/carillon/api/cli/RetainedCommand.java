@@ -59,7 +59,8 @@ final class RetainedCommand {
 
     @Command(description = "Prints the raw payload of a topic's retained message.")
     void get(@Parameters(paramLabel = "TOPIC") String topic) {
-        ListRetainedResponse found = stub().listRetained(request(topic, true));
+        ListRetainedResponse found =
+                stub().listRetained(request(topic, true).toBuilder().setWholePayload(true).build());
         if (found.getMessagesCount() == 0) {
             throw Status.NOT_FOUND
                     .withDescription("no retained message for " + topic)
@@ -71,6 +72,9 @@ final class RetainedCommand {
             out.raw(message.getPayload().toStringUtf8() + System.lineSeparator());
         } else {
             out.show(message);
+        }
+        if (message.getPayload().size() < message.getPayloadBytes()) {
+            out.note("The payload is truncated; subscribe over MQTT for all of it.");
         }
     }
 
