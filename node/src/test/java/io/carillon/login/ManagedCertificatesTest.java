@@ -24,6 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,9 +69,31 @@ final class ManagedCertificatesTest {
                         authority);
     }
 
+    private Carillonctl ctl() {
+        return new Carillonctl(
+                "127.0.0.1:" + node.broker().adminAddress().orElseThrow().getPort(), folder);
+    }
+
     private void ctl(int exit, String pattern, String line) {
-        new Carillonctl("127.0.0.1:" + node.broker().adminAddress().orElseThrow().getPort(), folder)
-                .expect(exit, pattern, line.split(" "));
+        ctl().expect(exit, pattern, line.split(" "));
+    }
+
+    private String apply(String yaml) throws IOException {
+        return "apply --prune -f " + Files.writeString(folder.resolve("state.yaml"), yaml);
+    }
+
+    /** Applies a file, and returns the command that undoes it. */
+    private String undoOf(String yaml) throws IOException {
+        return Pattern.compile("carillonctl (undo \\S+)")
+                .matcher(ctl().run(apply(yaml).split(" ")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private String exportedBindings() {
+        return ctl().run("export", "--only=certificates");
     }
 
     private Path file(X509Bundle bundle) throws IOException {
@@ -108,6 +133,59 @@ final class ManagedCertificatesTest {
     }
 
     @Test
+    void bindingsAreExportedAppliedAndUndone() throws Exception {
+        start("listeners.tls.tls.clientFingerprints=true");
+        String id = "ab".repeat(32);
+        String bound = "certificates: {" + id + ": {user: pump}}";
+        String none = exportedBindings();
+        ctl(2, "no stored user", apply(bound));
+        ctl(2, "64 lowercase hex", apply("certificates: {AB: {user: pump}}"));
+        String create = undoOf("users: {pump: {}}\n" + bound);
+        ctl(0, id + ":\\s+user: pump", "export");
+        String one = exportedBindings();
+        ctl(2, "no stored user", apply("users: {}\n" + bound));
+
+        String rename = undoOf(("users: {pump: {}}\n" + bound).replace("pump", "valve"));
+        assertEquals(one.replace("pump", "valve"), exportedBindings());
+        ctl(0, "", rename);
+        assertEquals(one, exportedBindings());
+
+        String prune = undoOf("users: {}");
+        assertEquals(none, exportedBindings());
+        ctl(1, "does not exist", "undo certificates." + id);
+        ctl(0, "", prune);
+        assertEquals(one, exportedBindings());
+
+        ctl(0, "", apply("certificates: {}"));
+        ctl(1, "unbound again", prune);
+        assertEquals(none, exportedBindings());
+        ctl(0, "", "undo certificates." + id);
+        assertEquals(one, exportedBindings());
+
+        ctl(0, "", "cert bind pump " + "cd".repeat(32));
+        ctl(0, "", create);
+        assertEquals(none, exportedBindings());
+    }
+
+    @Test
+    void bindingsSpanSeveralBatches() throws Exception {
+        start("listeners.tls.tls.clientFingerprints=true");
+        String none = exportedBindings();
+        ctl(0, "", "user add pump --no-password");
+        ctl(
+                0,
+                "",
+                apply(
+                        IntStream.range(0, 1_001)
+                                .mapToObj("  f%063x: {user: pump}\n"::formatted)
+                                .collect(Collectors.joining("", "certificates:\n", ""))));
+        assertEquals(
+                1_001, exportedBindings().lines().filter(line -> line.contains("pump")).count());
+        ctl(0, "", "user remove pump --yes");
+        assertEquals(none, exportedBindings());
+    }
+
+    @Test
     void onlyABindingNamesTheUser() throws Exception {
         start("listeners.tls.tls.clientFingerprints=true", "auth.allowAnonymous=true");
         X509Bundle first = authority.client("AWS IoT Certificate", "a.test");
@@ -135,7 +213,13 @@ final class ManagedCertificatesTest {
         assertThrows(Exception.class, () -> connect(node.client("a", expired)));
         assertLocksOut(first, "cert unbind " + file(first));
         assertLocksOut(second, "user remove pump --yes");
-        ctl(0, "takes over the certificate " + fingerprint, "user add pump --no-password");
+        ctl(0, "certificates." + fingerprint, "undo users.pump --dry-run");
+        ctl(0, "", "undo users.pump");
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", first)));
+        assertLocksOut(second, "user remove pump --yes");
+        ctl(0, "", "user add pump --no-password");
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", second)));
+        ctl(0, "Bound 1", "cert bind pump " + fingerprint);
 
         start(
                 "listeners.tls.tls.clientFingerprints=true",

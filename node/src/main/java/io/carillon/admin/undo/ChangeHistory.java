@@ -2,6 +2,7 @@ package io.carillon.admin.undo;
 
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
+import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import io.grpc.BindableService;
@@ -50,10 +51,14 @@ public final class ChangeHistory implements AutoCloseable {
     public List<BindableService> record(List<BindableService> services) {
         Owners owners = new Owners(store());
         register(owners);
+        register(new BindingResource(new Rows(store(), AccessTables.BOUND_CERTIFICATES)));
         register(new TokenResource(new Rows(store(), StoredTokens.TABLE)));
         var interceptor = new Recording.Interceptor(journal, new Rows(store, Owners.TABLE));
         return Stream.concat(
-                        services.stream(), Stream.of(owners, new HistoryApi(journal, resources)))
+                        services.stream(),
+                        Stream.of(
+                                owners,
+                                new HistoryApi(journal, resources, new UserBindings(store()))))
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, interceptor))
                 .toList();

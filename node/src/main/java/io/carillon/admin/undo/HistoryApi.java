@@ -24,9 +24,11 @@ final class HistoryApi extends HistoryServiceGrpc.HistoryServiceImplBase {
     private static final int DESCRIPTION_LENGTH_MAX = 300;
 
     private final Journal journal;
+    private final UserBindings bindings;
     private final Map<Section, Resource> resources = new EnumMap<>(Section.class);
 
-    HistoryApi(Journal journal, List<Resource> resources) {
+    HistoryApi(Journal journal, List<Resource> resources, UserBindings bindings) {
+        this.bindings = bindings;
         this.journal = journal;
         resources.forEach(each -> this.resources.put(each.section(), each));
     }
@@ -85,7 +87,7 @@ final class HistoryApi extends HistoryServiceGrpc.HistoryServiceImplBase {
             throw new Refused(
                     Code.NOT_FOUND, "change " + id + " does not include " + request.getOnly());
         }
-        return new Undo(journal, resources, request.toBuilder().setId(id).build()).run();
+        return new Undo(journal, resources, bindings, request.toBuilder().setId(id).build()).run();
     }
 
     private String latestDeletion(String name) throws Refused {

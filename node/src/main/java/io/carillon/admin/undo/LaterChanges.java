@@ -25,6 +25,7 @@ public final class LaterChanges {
             List.of(
                     Section.USERS,
                     Section.PASSWORD_FILE,
+                    Section.CERTIFICATES,
                     Section.TOKENS,
                     Section.GROUPS,
                     Section.ACL);
@@ -50,6 +51,18 @@ public final class LaterChanges {
         }
         load();
         return superseded.size() >= REMEMBERED_MAX || superseded.contains(edit.entry());
+    }
+
+    /** Whether the change deleted this stored user, and the undo includes it. */
+    boolean undoesDeletionOf(String user) throws Refused {
+        boolean included =
+                !request.hasOnly()
+                        || List.of(Section.USERS.label(), Section.USERS.entry(user))
+                                .contains(request.getOnly());
+        return included
+                && journal.find(request.getId(), Section.USERS, user)
+                        .filter(edit -> edit.changes() && edit.after().isEmpty())
+                        .isPresent();
     }
 
     /** Whether a missing group restricted its members, and this undo does not restore it. */
@@ -103,6 +116,10 @@ public final class LaterChanges {
                 if (later.after().isEmpty() && later.before().equals(old)) {
                     superseded.remove(later.entry());
                 } else {
+                    superseded.add(later.entry());
+                }
+            } else if (later.section() == Section.CERTIFICATES) {
+                if (later.after().isEmpty()) {
                     superseded.add(later.entry());
                 }
             } else if (hasOtherPassword(later.before(), old)) {

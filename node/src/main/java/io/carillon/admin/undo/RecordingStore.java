@@ -32,6 +32,8 @@ record RecordingStore(MetadataStore store) implements MetadataStore {
                     Section.USERS,
                     AccessTables.GROUPS,
                     Section.GROUPS,
+                    AccessTables.BOUND_CERTIFICATES,
+                    Section.CERTIFICATES,
                     StoredTokens.TABLE,
                     Section.TOKENS,
                     ConnectorKind.SINK.table(),

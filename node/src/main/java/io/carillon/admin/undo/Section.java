@@ -13,6 +13,7 @@ public enum Section {
     GROUPS("groups"),
     USERS("users"),
     PASSWORD_FILE("passwordFile"),
+    CERTIFICATES("certificates"),
     SINKS("sinks"),
     BRIDGES("bridges"),
     WORK_QUEUES("workQueues"),
@@ -50,7 +51,7 @@ public enum Section {
     /** Whether single calls are recorded too, and not only those of an apply or undo. */
     boolean isAlwaysRecorded() {
         return switch (this) {
-            case ACCESS, ACL, GROUPS, USERS, PASSWORD_FILE -> true;
+            case ACCESS, ACL, GROUPS, USERS, PASSWORD_FILE, CERTIFICATES -> true;
             case BANS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, STREAMS, OWNERS -> false;
         };
     }

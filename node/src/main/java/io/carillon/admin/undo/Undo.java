@@ -7,6 +7,7 @@ import io.carillon.api.access.Audit;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.UndoChangeRequest;
 import io.carillon.api.v1.UndoChangeResponse;
+import io.carillon.metadata.MetadataRow;
 import io.grpc.Context;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -26,15 +27,21 @@ final class Undo {
     }
 
     private final Journal journal;
+    private final UserBindings bindings;
     private final Map<Section, Resource> resources;
     private final UndoChangeRequest request;
     private final @Nullable Selector only;
     private final LaterChanges later;
     private final UndoReport report = new UndoReport();
 
-    Undo(Journal journal, Map<Section, Resource> resources, UndoChangeRequest request)
+    Undo(
+            Journal journal,
+            Map<Section, Resource> resources,
+            UserBindings bindings,
+            UndoChangeRequest request)
             throws Refused {
         this.journal = journal;
+        this.bindings = bindings;
         this.resources = resources;
         this.request = request;
         later = new LaterChanges(journal, request);
@@ -48,9 +55,7 @@ final class Undo {
         for (Section section : SHARED) {
             revert(section, edits -> restrict(edits, grants));
         }
-        // The row first: without it, a disabled user of the password file would be enabled.
-        revert(Section.USERS, this::write);
-        revert(Section.PASSWORD_FILE, this::write);
+        revertUsers();
         revert(Section.TOKENS, edits -> restrict(edits, grants));
         for (Edit grant : grants.reversed()) {
             write(List.of(grant));
@@ -65,6 +70,47 @@ final class Undo {
             revert(section, this::write);
         }
         return report.build().setId(request.getId()).setUndoId(recording.id()).build();
+    }
+
+    private void revertUsers() throws Refused {
+        List<MetadataRow> orphaned = new ArrayList<>();
+        // The row first: without it, a disabled user of the password file would be enabled.
+        revert(
+                Section.USERS,
+                edits -> {
+                    write(edits);
+                    orphaned.addAll(bindings.of(deletedBy(edits)));
+                });
+        revert(Section.PASSWORD_FILE, this::write);
+        if (only != null && only.section() == Section.USERS) {
+            restoreBindingsOfUsers();
+        } else {
+            revert(Section.CERTIFICATES, this::write);
+        }
+        // Last, because some may have returned to their previous users.
+        if (!request.getDryRun()) {
+            bindings.remove(orphaned);
+        }
+    }
+
+    private static List<String> deletedBy(List<Edit> edits) {
+        return edits.stream().filter(edit -> edit.after().isEmpty()).map(Edit::name).toList();
+    }
+
+    private void restoreBindingsOfUsers() throws Refused {
+        String after = "";
+        do {
+            Journal.Page page = journal.edits(request.getId(), Section.CERTIFICATES, "", after);
+            List<Edit> removed = new ArrayList<>();
+            for (Edit edit : page.edits()) {
+                if (edit.after().isEmpty()
+                        && later.undoesDeletionOf(edit.before().toStringUtf8())) {
+                    removed.add(edit);
+                }
+            }
+            write(plan(resource(Section.CERTIFICATES), removed));
+            after = page.next();
+        } while (!after.isEmpty());
     }
 
     private void restrict(List<Edit> edits, List<Edit> grants) throws Refused {

@@ -97,7 +97,7 @@ public record AccessAdmin(
                         purge,
                         new UserLogins(nodes, stored.policy()::isRevoked)),
                 new CertificateApi(
-                        stored.store(),
+                        history.store(),
                         InstantSource.system(),
                         config.listeners().values().stream()
                                 .anyMatch(ListenerConfig::checksFingerprints)),

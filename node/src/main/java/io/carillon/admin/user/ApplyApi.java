@@ -3,6 +3,7 @@ package io.carillon.admin.user;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.admin.undo.Rows;
+import io.carillon.admin.undo.UserBindings;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Audit;
 import io.carillon.api.server.Reply;
@@ -93,6 +94,13 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
             users.newNames().after(created);
             audit(results.stream().limit(request.getPutCount()), "ApplyUsers put");
             audit(results.stream().skip(request.getPutCount()), "ApplyUsers prune");
+            new UserBindings(users.store())
+                    .removeAll(
+                            results.stream()
+                                    .skip(request.getPutCount())
+                                    .filter(Result.Builder::getChanged)
+                                    .map(Result.Builder::getName)
+                                    .toList());
         } else if (request.getWithImpact() && !pending.isEmpty()) {
             response.setImpact(dryRuns.impactOf(pending.stream().map(Pending::write).toList()));
         }

@@ -41,7 +41,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The gRPC service that revokes client certificates and binds them to users. */
@@ -275,17 +274,6 @@ final class CertificateApi extends CertificateServiceImplBase {
                                         .setFingerprint(row.key())
                                         .setUser(userOf(row)));
         return response.build();
-    }
-
-    /** Warns of the certificates that new users would inherit from earlier ones. */
-    static List<String> inheritedBy(MetadataStore store, Set<String> users) {
-        return store.local(AccessTables.BOUND_CERTIFICATES).values().stream()
-                .filter(row -> users.contains(userOf(row)))
-                .map(
-                        row ->
-                                "user %s takes over the certificate %s; if that is not intended, run carillonctl cert unbind"
-                                        .formatted(userOf(row), row.key()))
-                .toList();
     }
 
     private void requireFeature() throws Refused {

@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import io.carillon.admin.token.UserTokens;
+import io.carillon.admin.undo.UserBindings;
 import io.carillon.api.Refused;
 import io.carillon.api.between.CountUserSessions;
 import io.carillon.api.between.NodeAnswer;
@@ -17,7 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
-/** Keeps new users from inheriting tokens, and reports what else comes with their names. Blocks. */
+/**
+ * Keeps new users from inheriting tokens or certificates, and reports what else comes with their
+ * names. Blocks.
+ */
 record NewNames(MetadataStore store, NodeFanOut nodes, int shards, Map<String, String> adminRoles) {
     private static final long SEARCH_MILLIS = 2_000;
 
@@ -37,7 +41,10 @@ record NewNames(MetadataStore store, NodeFanOut nodes, int shards, Map<String, S
                 warnings.add(RevocationApi.stillRevoked(name));
             }
         }
-        warnings.addAll(CertificateApi.inheritedBy(store, Set.copyOf(names)));
+        if (!dryRun) {
+            // An interrupted removal may have left some.
+            new UserBindings(store).removeAll(names);
+        }
         UserTokens tokens = new UserTokens(store);
         List<ApiToken> inherited = tokens.ofPredecessors(Set.copyOf(names));
         if (!store.features().allows(Capability.TOKEN_INVALIDATION)) {

@@ -3,6 +3,7 @@ package io.carillon.admin.user;
 import com.google.protobuf.util.Durations;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.admin.token.UserTokens;
+import io.carillon.admin.undo.UserBindings;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
@@ -285,12 +286,12 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
             lagging =
                     Conflicts.retry(() -> users.editFile(name, users.fileHashes(name), List.of()));
         }
-        return stored
-                ? MetadataCalls.await(
-                                users.store()
-                                        .commit(MetadataWrite.delete(AccessTables.USERS, name)))
-                        .laggingNodes()
-                : lagging;
+        if (stored) {
+            MetadataWrite deletion = MetadataWrite.delete(AccessTables.USERS, name);
+            lagging = MetadataCalls.await(users.store().commit(deletion)).laggingNodes();
+            new UserBindings(users.store()).removeAll(List.of(name));
+        }
+        return lagging;
     }
 
     private PutUserResponse.Builder change(String name, boolean dryRun, Edit edit) throws Refused {

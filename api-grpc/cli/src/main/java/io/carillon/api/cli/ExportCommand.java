@@ -12,7 +12,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "export",
         description =
-                "Prints users, groups, ACL rules, bans, tokens, sinks, bridges, work queues and streams as YAML for `apply`. Omits secrets and what files define.")
+                "Prints users, certificate bindings, groups, ACL rules, bans, tokens, sinks, bridges, work queues and streams as YAML for `apply`. Omits secrets and what files define.")
 final class ExportCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 

@@ -40,9 +40,11 @@ public record Export(Channel channel, boolean withHashes, String owner) {
                                     document.append(owned(key, users));
                                 });
             } else {
-                JsonObject entries = owned(key, Sections.open(key, channel, false, false).export());
-                // The carillonctl of earlier releases rejects a file that has this section.
-                if (!key.equals(Sections.STREAMS) || !entries.isEmpty() || only.contains(key)) {
+                JsonObject entries =
+                        owned(key, Sections.open(key, channel, false, false, _ -> true).export());
+                if (!Sections.OMITTED_IF_EMPTY.contains(key)
+                        || !entries.isEmpty()
+                        || only.contains(key)) {
                     document.put(key, entries);
                 }
             }

@@ -8,6 +8,7 @@ import io.carillon.api.v1.OwnerServiceGrpc;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A file to apply. */
@@ -47,6 +48,9 @@ public final class Manifest implements AutoCloseable {
                         options.owner(),
                         options.takeOver());
         ownership.check();
+        boolean prunesUsers = options.prune() && manifest.has(UserCalls.SECTION);
+        Predicate<String> userWillExist =
+                name -> users.willExist(name, new UserCalls(channel), ownership, prunesUsers);
         for (String key : Sections.ALL.stream().filter(manifest::has).toList()) {
             if (!(manifest.get(key) instanceof JsonObject wanted)) {
                 plan.fail(key, "expected a mapping by name; write {} for none");
@@ -55,7 +59,12 @@ public final class Manifest implements AutoCloseable {
             } else {
                 add(
                         key,
-                        Sections.open(key, channel, options.issueTokens(), options.keepBacklog()),
+                        Sections.open(
+                                key,
+                                channel,
+                                options.issueTokens(),
+                                options.keepBacklog(),
+                                userWillExist),
                         wanted,
                         ownership,
                         options.prune());

@@ -8,16 +8,23 @@ import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.grpc.Channel;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The sections of a manifest. */
 final class Sections {
     static final String VERSION = "apiVersion";
     static final String STREAMS = "streams";
+    static final String CERTIFICATES = "certificates";
+
+    /** The carillonctl of earlier releases rejects a file that has these sections. */
+    static final List<String> OMITTED_IF_EMPTY = List.of(CERTIFICATES, STREAMS);
+
     static final JsonPrimitive V1 = new JsonPrimitive("carillon/v1");
     static final List<String> ALL =
             List.of(
                     "groups",
                     UserCalls.SECTION,
+                    CERTIFICATES,
                     "acl",
                     "access",
                     "bans",
@@ -30,9 +37,15 @@ final class Sections {
     private Sections() {}
 
     /** Any but the users, which are streamed. */
-    static Section open(String key, Channel channel, boolean issueTokens, boolean keepBacklog) {
+    static Section open(
+            String key,
+            Channel channel,
+            boolean issueTokens,
+            boolean keepBacklog,
+            Predicate<String> userWillExist) {
         return switch (key) {
             case "groups" -> new GroupSection(GroupServiceGrpc.newBlockingStub(channel));
+            case CERTIFICATES -> new CertificateSection(channel, userWillExist);
             case "acl" -> new AclSection(AclServiceGrpc.newBlockingStub(channel));
             case "access" -> new AccessSection(AclServiceGrpc.newBlockingStub(channel));
             case "bans" -> new BanSection(BanServiceGrpc.newBlockingStub(channel));

@@ -44,6 +44,18 @@ record UserCalls(Channel channel) {
         } while (!request.getPageToken().isEmpty());
     }
 
+    boolean isStored(String name) {
+        try {
+            return users().getUser(GetUserRequest.newBuilder().setName(name).build()).getRevision()
+                    > 0;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     ApplyUsersResponse apply(
             List<PutUserRequest> batch, boolean prune, boolean dryRun, boolean withImpact) {
         ApplyUsersRequest.Builder request =

@@ -113,6 +113,13 @@ final class UserSection implements AutoCloseable {
                 });
     }
 
+    /** Whether the user is stored after the apply. */
+    boolean willExist(String name, UserCalls calls, Ownership ownership, boolean prune) {
+        return names.contains(name)
+                || (calls.isStored(name)
+                        && (!prune || ownership.owned(UserCalls.SECTION, List.of(name)).isEmpty()));
+    }
+
     private void compare(UserCalls calls, List<PutUserRequest> batch, boolean prune) {
         if (batch.isEmpty()) {
             return;
