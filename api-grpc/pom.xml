@@ -152,6 +152,7 @@
               <executable>${java.command}</executable>
               <arguments>
                 <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>-Dslf4j.internal.verbosity=ERROR</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>io.carillon.api.http.OpenApi</argument>
