@@ -8,6 +8,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.local.LocalAddress;
@@ -35,6 +36,8 @@ public final class GrpcWarmUp {
                             .bossEventLoopGroup(loop)
                             .workerEventLoopGroup(loop)
                             .channelType(LocalServerChannel.class)
+                            // Netty would warn that a local channel lacks this default of gRPC.
+                            .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                             .directExecutor()
                             .build()
                             .start();
@@ -42,6 +45,7 @@ public final class GrpcWarmUp {
                     NettyChannelBuilder.forAddress(address)
                             .eventLoopGroup(loop)
                             .channelType(LocalChannel.class, LocalAddress.class)
+                            .withOption(ChannelOption.SO_KEEPALIVE, null)
                             .overrideAuthority(LinkMethod.SERVICE)
                             .usePlaintext()
                             .directExecutor()
