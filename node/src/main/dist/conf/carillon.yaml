@@ -734,7 +734,7 @@ streams:
     #whenFull: drop-oldest
     # Keep only the last so many messages of each topic; 0 for no limit
     #maxMessagesPerTopic: 0
-    # Logs over which the topics are spread; cannot be changed later
+    # Logs over which the topics are spread; can be raised, but not lowered
     #partitions: 16
     # Topic levels, from 1, whose messages stay in order; by default the whole topic; cannot be changed later
     #partitionKey: '2' # example

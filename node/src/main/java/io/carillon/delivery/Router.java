@@ -3,6 +3,9 @@ package io.carillon.delivery;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.delivery.partition.PartitionChoice;
+import io.carillon.delivery.partition.PartitionOrder;
+import io.carillon.delivery.partition.Partitioner;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
@@ -15,7 +18,6 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
-import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -23,7 +25,6 @@ import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
-import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
 import io.carillon.topic.Addressee;
 import io.carillon.topic.LoopTargets;
@@ -34,6 +35,7 @@ import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -53,9 +55,10 @@ public final class Router implements MessageRouter, ShardRouter {
     private final DelaySettings delays;
     private final boolean sparkplug;
     private final BooleanSupplier certificateAuthors;
-    private final StreamCatalog catalog;
+    private final Partitioner partitioner;
+    private final @Nullable PartitionOrder order;
     private final Provenance provenance;
-    private final PartitionLayouts layouts;
+
     private final BooleanSupplier trustsSelections;
     private final LongAdder certificates = new LongAdder();
 
@@ -67,20 +70,24 @@ public final class Router implements MessageRouter, ShardRouter {
      */
     public Router(
             TopicTrie trie, List<? extends DeliveryLoop> eventLoops, ShardDelivery shardDelivery) {
-        this(trie, eventLoops, shardDelivery, ShardFeatures.NONE);
+        this(trie, eventLoops, shardDelivery, ShardFeatures.NONE, null);
     }
 
+    /**
+     * @param order null if nothing can gain partitions
+     */
     public Router(
             TopicTrie trie,
             List<? extends DeliveryLoop> eventLoops,
             ShardDelivery shardDelivery,
-            ShardFeatures features) {
+            ShardFeatures features,
+            @Nullable PartitionOrder order) {
         this.delays = features.delayed();
         this.sparkplug = features.sparkplug();
         this.certificateAuthors = features.gate(Capability.SPARKPLUG_AUTHORS);
         this.provenance = features.provenance();
-        this.catalog = features.streams();
-        this.layouts = features.layouts();
+        this.partitioner = new Partitioner(features.layouts(), features.streams());
+        this.order = order;
         this.trie = trie;
         trie.announceScopesWhen(features.gate(Capability.READ_SCOPES));
         this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
@@ -98,13 +105,32 @@ public final class Router implements MessageRouter, ShardRouter {
     @Override
     public @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
-        return route(publication, match, SharedSelection.NONE, receipt);
+        return routeInOrder(publication, match, SharedSelection.NONE, receipt);
+    }
+
+    private @Nullable PublishOutcome routeInOrder(
+            Publication publication,
+            @Nullable Match known,
+            SharedSelection selection,
+            @Nullable Receipt receipt) {
+        PartitionChoice partitions = partitioner.choose(publication, selection);
+        if (order == null || !order.appliesTo(partitions)) {
+            return route(publication, known, selection, partitions, receipt);
+        }
+        return order.submit(
+                publication,
+                selection,
+                partitions,
+                receipt,
+                (message, choice, tracked) -> route(message, known, selection, choice, tracked),
+                (message, choice, tracked) -> route(message, null, selection, choice, tracked));
     }
 
     private @Nullable PublishOutcome route(
             Publication publication,
             @Nullable Match known,
             SharedSelection selection,
+            PartitionChoice partitions,
             @Nullable Receipt receipt) {
         Topic topic = publication.message().topic();
         if (delays.appliesTo(topic)) {
@@ -113,22 +139,29 @@ public final class Router implements MessageRouter, ShardRouter {
         Publication stamped = provenance.stamp(publication);
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
         if (certificate != null) {
-            routeBirth(stamped, certificate, selection, receipt);
+            routeBirth(stamped, certificate, selection, partitions, receipt);
             return null;
         }
-        return routePlain(stamped, known, selection, receipt);
+        return routePlain(stamped, known, selection, partitions, receipt);
     }
 
     private void routeBirth(
             Publication birth,
             Topic certificate,
             SharedSelection selection,
+            PartitionChoice partitions,
             @Nullable Receipt receipt) {
         certificates.increment();
         PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
-        publishRetained(certificateOf(birth, certificate), SharedSelection.NONE, both.share());
+        Publication copy = certificateOf(birth, certificate);
+        publishRetained(
+                copy,
+                SharedSelection.NONE,
+                partitioner.choose(copy, SharedSelection.NONE),
+                both.share());
         PublishOutcome outcome =
-                routePlain(birth, null, selection, receipt == null ? null : both.share());
+                routePlain(
+                        birth, null, selection, partitions, receipt == null ? null : both.share());
         if (receipt != null && outcome != null) {
             both.done(outcome);
         }
@@ -168,13 +201,18 @@ public final class Router implements MessageRouter, ShardRouter {
             Publication publication,
             @Nullable Match known,
             SharedSelection selection,
+            PartitionChoice partitions,
             @Nullable Receipt receipt) {
         Topic topic = publication.message().topic();
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
-                ? publishRetained(publication, selection, receipt)
+                ? publishRetained(publication, selection, partitions, receipt)
                 : deliver(
-                        publication, known == null ? trie.match(topic) : known, selection, receipt);
+                        publication,
+                        known == null ? trie.match(topic) : known,
+                        selection,
+                        partitions,
+                        receipt);
     }
 
     private @Nullable PublishOutcome delay(Publication publication, @Nullable Receipt receipt) {
@@ -191,12 +229,15 @@ public final class Router implements MessageRouter, ShardRouter {
      * retained.
      */
     private @Nullable PublishOutcome publishRetained(
-            Publication publication, SharedSelection selection, @Nullable Receipt receipt) {
+            Publication publication,
+            SharedSelection selection,
+            PartitionChoice partitions,
+            @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
         retain(publication, whole);
         Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
-        PublishOutcome outcome = deliver(publication, match, selection, share);
+        PublishOutcome outcome = deliver(publication, match, selection, partitions, share);
         if (whole != null) {
             if (outcome != null) {
                 whole.done(STORED);
@@ -235,6 +276,7 @@ public final class Router implements MessageRouter, ShardRouter {
             Publication publication,
             Match match,
             SharedSelection selection,
+            PartitionChoice partitions,
             @Nullable Receipt receipt) {
         LoopTargets[] deliveryLoops = match.deliveryLoops();
         boolean further = false;
@@ -249,10 +291,10 @@ public final class Router implements MessageRouter, ShardRouter {
                 match.groups().length == 0 ? List.of() : pick(publication, match, selection);
         List<SharedSelection.One> chosen =
                 selection.isEmpty() ? List.of() : deliverToChosen(publication, selection);
-        List<StreamSpec> streams = catalog.matching(publication.message().topic());
+        List<StreamSpec> streams = partitions.streams();
         if (further || !members.isEmpty() || !chosen.isEmpty() || !streams.isEmpty()) {
             deliver(
-                    layouts.address(publication, selection),
+                    partitions.address(publication),
                     deliveryLoops,
                     members,
                     chosen,
@@ -271,7 +313,7 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
-        PublishOutcome outcome = route(publication, null, selection, receipt);
+        PublishOutcome outcome = routeInOrder(publication, null, selection, receipt);
         if (outcome != null) {
             receipt.done(outcome);
         }
@@ -281,7 +323,7 @@ public final class Router implements MessageRouter, ShardRouter {
     public SharedSelection choose(Topic topic) {
         SharedGroup[] groups = trie.hasGroups() ? trie.match(topic).groups() : NO_GROUPS;
         if (groups.length == 0) {
-            return layouts.pin(topic, SharedSelection.EMPTY);
+            return partitioner.pin(topic, SharedSelection.EMPTY);
         }
         List<SharedSelection.One> each = new ArrayList<>(groups.length);
         for (SharedGroup group : groups) {
@@ -290,7 +332,12 @@ public final class Router implements MessageRouter, ShardRouter {
                 each.add(one(group.filter(), member));
             }
         }
-        return layouts.pin(topic, new SharedSelection(each, true));
+        return partitioner.pin(topic, new SharedSelection(each, true));
+    }
+
+    @Override
+    public boolean isRepartitioning(Topic topic) {
+        return order != null && order.isRepartitioning(topic);
     }
 
     @Override
@@ -302,18 +349,42 @@ public final class Router implements MessageRouter, ShardRouter {
     public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
         if (delays.appliesTo(publication.message().topic())) {
             publish(publication, receipt);
-        } else {
-            retryStamped(provenance.stamp(publication), selection, receipt);
+            return;
+        }
+        PartitionChoice partitions = partitioner.choose(publication, selection);
+        PartitionOrder.Route again =
+                (message, choice, tracked) -> {
+                    retryStamped(
+                            provenance.stamp(message),
+                            selection,
+                            choice,
+                            Objects.requireNonNull(tracked));
+                    return null;
+                };
+        PublishOutcome outcome =
+                order == null
+                        ? again.run(publication, partitions, receipt)
+                        : order.submit(publication, selection, partitions, receipt, again, again);
+        if (outcome != null) {
+            receipt.done(outcome);
         }
     }
 
-    private void retryStamped(Publication publication, SharedSelection selection, Receipt receipt) {
+    private void retryStamped(
+            Publication publication,
+            SharedSelection selection,
+            PartitionChoice partitions,
+            Receipt receipt) {
         Topic topic = publication.message().topic();
         PublishReceipt whole = new PublishReceipt(receipt);
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
         if (certificate != null) {
+            Publication copy = certificateOf(publication, certificate);
             retryStamped(
-                    certificateOf(publication, certificate), SharedSelection.NONE, whole.share());
+                    copy,
+                    SharedSelection.NONE,
+                    partitioner.choose(copy, SharedSelection.NONE),
+                    whole.share());
         }
         if (publication.retain()) {
             retain(publication, whole);
@@ -324,11 +395,11 @@ public final class Router implements MessageRouter, ShardRouter {
                         .filter(each -> shardDelivery.isShard(each.deliveryLoop()))
                         .toArray(LoopTargets[]::new);
         shardDelivery.deliver(
-                layouts.address(publication, selection),
+                partitions.address(publication),
                 shards,
                 List.of(),
                 selection.inShards().each(),
-                catalog.matching(topic),
+                partitions.streams(),
                 whole);
         whole.seal();
     }

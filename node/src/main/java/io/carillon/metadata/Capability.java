@@ -79,6 +79,9 @@ public enum Capability {
     /** Streams that begin in any shard, and work queues and sinks that gain partitions. */
     SPREAD_PARTITIONS(FeatureLevel.V4),
 
+    /** Older releases would take a stream with added partitions for another one. */
+    STREAM_GROWTH(FeatureLevel.V4),
+
     /** Stored users have attributes. Older releases would take a rule's placeholder literally. */
     CLIENT_ATTRIBUTES(FeatureLevel.V4),
     ;

@@ -88,6 +88,11 @@ public interface MetadataStore {
      */
     CompletableFuture<List<String>> fenceLaggingNodes();
 
+    /** Whether another node's {@link #fenceLaggingNodes} may have completed without this one. */
+    default boolean mayHaveMissedFence() {
+        return !isCurrent();
+    }
+
     /**
      * Commits any number of independent writes, batched by shard, in order for each key. After a
      * failure some of them may be committed.

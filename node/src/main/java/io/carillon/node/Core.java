@@ -15,6 +15,8 @@ import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
+import io.carillon.delivery.partition.PartitionOrder;
+import io.carillon.delivery.partition.Partitioner;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metadata.store.ReplicatedMetadata;
@@ -90,6 +92,8 @@ public record Core(
 
     /** What may wait for one event loop from other loops until publishers pause. */
     private static final long INBOX_BYTES_MAX = 16L << 20;
+
+    private static final long HELD_FOR_PARTITIONS_BYTES_MAX = 64L << 20;
 
     /**
      * Starts all of it. Blocks on the disk.
@@ -203,7 +207,14 @@ public record Core(
                 deployment.wrapEventLoops(deliveryLoops.deliveryLoops());
         ShardDelivery shardDelivery =
                 deployment.shardDelivery(shards, eventLoopDeliveries, publisher::get);
-        Router router = new Router(trie, eventLoopDeliveries, shardDelivery, shards.features());
+        PartitionOrder order =
+                new PartitionOrder(
+                        new Partitioner(shards.features().layouts(), shards.features().streams()),
+                        metadata,
+                        shardLoops.all().getFirst(),
+                        config.memory().scaled(HELD_FOR_PARTITIONS_BYTES_MAX));
+        Router router =
+                new Router(trie, eventLoopDeliveries, shardDelivery, shards.features(), order);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
         connectorLimits.follow(shards);

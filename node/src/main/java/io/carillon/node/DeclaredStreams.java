@@ -10,8 +10,10 @@ import io.carillon.metadata.SpreadStreams;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayouts;
 import io.carillon.stream.StreamSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -35,7 +37,8 @@ final class DeclaredStreams {
                 new StreamCatalog(
                         store::isCurrent,
                         () -> store.features().allows(Capability.STREAM_CONSUMERS),
-                        name -> StreamDeletions.lastEnd(store, name));
+                        name -> StreamDeletions.lastEnd(store, name),
+                        new StreamLayouts(store));
     }
 
     static StreamCatalog of(Connectors connectors) {
@@ -43,6 +46,7 @@ final class DeclaredStreams {
         declared.definitions.listen(declared::update);
         declared.store.watch(StreamDeletions.TABLE, _ -> declared.update());
         declared.store.watch(SpreadStreams.TABLE, _ -> declared.update());
+        declared.store.watch(StreamLayouts.TABLE, _ -> declared.update());
         var _ = declared.store.features().reached(Capability.STREAMS).thenRun(declared::update);
         var _ =
                 declared.store
@@ -67,6 +71,7 @@ final class DeclaredStreams {
         }
         Map<String, Long> generations = StreamDeletions.generations(store);
         List<StreamSpec> specs = new ArrayList<>();
+        Map<String, Integer> inFile = new HashMap<>();
         for (Definition<StreamConfig> each : definitions.all().values()) {
             if (each.config().keyLevels() != 0 && !catalog.allowsConsumers()) {
                 LOG.warn(
@@ -79,14 +84,19 @@ final class DeclaredStreams {
             if (each.isReadOnly()
                     || store.local(definitions.kind().table()).containsKey(each.name())) {
                 StreamConfig config = each.config();
+                StreamId declared =
+                        new StreamId(
+                                each.name(),
+                                generation,
+                                config.partitions(),
+                                SpreadStreams.contains(store, each.name()),
+                                config.keyLevels());
+                if (each.isReadOnly()) {
+                    inFile.put(each.name(), config.partitions());
+                }
                 specs.add(
                         new StreamSpec(
-                                new StreamId(
-                                        each.name(),
-                                        generation,
-                                        config.partitions(),
-                                        SpreadStreams.contains(store, each.name()),
-                                        config.keyLevels()),
+                                catalog.layouts().ofDeclared(declared, each.isReadOnly()),
                                 config.filter(),
                                 config.filters(),
                                 config.ageMillisMax(),
@@ -96,5 +106,6 @@ final class DeclaredStreams {
             }
         }
         catalog.replace(specs, generations);
+        catalog.setPartitionsInFile(inFile);
     }
 }

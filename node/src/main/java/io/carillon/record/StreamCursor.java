@@ -44,6 +44,11 @@ public record StreamCursor(
         return offsets.length > 0;
     }
 
+    /** 0 for a partition that was added later. */
+    public long offset(int partition) {
+        return partition < offsets.length ? offsets[partition] : 0;
+    }
+
     public StreamCursor at(long[] next) {
         return new StreamCursor(stream, sinceMillis, next, gap, startedMillis, scope);
     }

@@ -13,6 +13,21 @@ public record PublishAttempt(long attachment, long restarts) {
     /** Before all others, so every receiver that has rejected a message rejects it too. */
     public static final PublishAttempt OLDEST = new PublishAttempt(0, 0);
 
+    private static final long FAILED = 1L << 48;
+
+    /** The same attempt, of which its node knows that a message was rejected. */
+    public PublishAttempt failed() {
+        return new PublishAttempt(attachment, restarts | FAILED);
+    }
+
+    public boolean hasFailed() {
+        return (restarts & FAILED) != 0;
+    }
+
+    public PublishAttempt unmarked() {
+        return new PublishAttempt(attachment, restarts & ~FAILED);
+    }
+
     public boolean isAfter(PublishAttempt other) {
         return attachment == other.attachment
                 ? restarts > other.restarts

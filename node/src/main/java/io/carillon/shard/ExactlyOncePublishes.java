@@ -2,7 +2,6 @@ package io.carillon.shard;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.DurableSession;
@@ -22,11 +21,13 @@ import io.carillon.shard.store.ShardStopped;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /**
  * The QoS 2 messages of persistent sessions: numbered, routed, and answered once both are durable
- * [MQTT-4.3.3-8] [MQTT-4.3.3-9]. While the node may not know all shared subscriptions, they wait in
- * order and unnumbered, since the members are stored with the number.
+ * [MQTT-4.3.3-8] [MQTT-4.3.3-9]. While the node may not know all shared subscriptions, or others
+ * may not know its partition counts, they wait in order and unnumbered, since the members are
+ * stored with the number.
  */
 final class ExactlyOncePublishes {
     private static final long POLL_MILLIS = 20;
@@ -46,33 +47,42 @@ final class ExactlyOncePublishes {
     /** A PUBLISH or PUBREL of a connected client. */
     void receive(Client client, DurableSession session, Packet packet, ClientEffects effects) {
         if (held.isEmpty()) {
-            if (packet instanceof Pubrel || shard.publisher().get().isInSync()) {
+            if (mayHandle(packet)) {
                 handle(client, session, packet, effects);
                 return;
             }
             shard.schedule(POLL_MILLIS, this::poll);
         }
         held.add(new Held(client, session, Objects.requireNonNull(client.channel), packet));
-        heldBytes += OVERHEAD_BYTES + (packet instanceof Publish it ? it.message().bytes() : 0);
+        heldBytes += bytes(packet);
         if (heldBytes > shard.settings().memoryBytesMax()) {
             effects.flush();
-            release();
+            release(_ -> true);
         }
     }
 
+    private boolean mayHandle(Packet packet) {
+        ShardRouter router = shard.publisher().get();
+        return !(packet instanceof Publish publish)
+                || (router.isInSync() && !router.isRepartitioning(publish.message().topic()));
+    }
+
+    private static int bytes(Packet packet) {
+        return OVERHEAD_BYTES + (packet instanceof Publish it ? it.message().bytes() : 0);
+    }
+
     private void poll() {
-        if (shard.publisher().get().isInSync()) {
-            release();
-        } else if (!held.isEmpty()) {
+        release(this::mayHandle);
+        if (!held.isEmpty()) {
             shard.schedule(POLL_MILLIS, this::poll);
         }
     }
 
     /** A later connection, or the same one after it has reattached, sends its packets again. */
-    private void release() {
-        heldBytes = 0;
-        while (!held.isEmpty()) {
+    private void release(Predicate<Packet> due) {
+        while (!held.isEmpty() && due.test(held.element().packet())) {
             Held next = held.remove();
+            heldBytes -= bytes(next.packet());
             try {
                 if (next.channel().equals(next.client().channel) && !next.session().ended()) {
                     ClientEffects effects = new ClientEffects(shard, next.client());

@@ -213,7 +213,7 @@ final class PublishIntake {
 
     private boolean isBehindOverflow(Publication publication) {
         try {
-            return fences.blocks(publication, BACKLOG);
+            return fences.hasRejected(publication, BACKLOG);
         } catch (StorageException e) {
             LOG.error("shard {} failed to read a fence", shard.number(), e);
             return true;

@@ -208,7 +208,7 @@ public final class ReaderPositions {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         StreamRead all =
-                StreamRead.of(stream.id(), StreamStart.topics(parse(reader.filter()), stream));
+                StreamRead.of(stream.layout(), StreamStart.topics(parse(reader.filter()), stream));
         QueueKind kind = client == null ? QueueKind.CLIENT : client.kind();
         if (!cursor.isResolved() && kind == QueueKind.CLIENT) {
             resolve(reader, all, cursor);
@@ -220,7 +220,8 @@ public final class ReaderPositions {
         long now = shard.now();
         return catalog.store()
                 .lag(
-                        all.at(assignment.restrict(offsets))
+                        assignment
+                                .restrict(all.at(offsets))
                                 .between(cursor.sinceMillis(), Long.MAX_VALUE))
                 .thenApply(
                         unread ->

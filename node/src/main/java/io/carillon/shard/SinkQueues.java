@@ -40,6 +40,16 @@ public final class SinkQueues {
         return shards.features().layouts().of(QueueKind.SINK.clientId(sink), parallel);
     }
 
+    /** Whether what was just read from the queue could overtake messages in another one. */
+    public boolean isWaiting(SinkSession session) {
+        return shards.features()
+                .layouts()
+                .isWaiting(
+                        QueueKind.SINK.clientId(session.sink()),
+                        session.parallel(),
+                        session.index());
+    }
+
     /**
      * The number of queues with which a sink is created. These are placed by hash. If two would
      * share a shard, it starts with one and grows, since added queues get consecutive shards.

@@ -199,7 +199,7 @@ final class SinkPump {
         }
         List<SinkMessage> messages = backlog.read(0, batch.messagesMax());
         // Messages published after a change must not go to the previous target.
-        return isStopped() ? List.of() : messages;
+        return isStopped() || queues.isWaiting(session) ? List.of() : messages;
     }
 
     private long awaitMessages() throws QueueLost, InterruptedException {

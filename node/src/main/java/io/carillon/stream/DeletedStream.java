@@ -5,38 +5,51 @@ import io.carillon.bytes.FieldWriter;
 import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
  * What is kept of a deleted stream, so that its readers learn whether they missed anything.
  *
  * @param position the offsets after its last messages
+ * @param origins the number of partitions that it was created with
  */
-public record DeletedStream(StreamPosition position, RecentTopics recent) {
+public record DeletedStream(StreamPosition position, RecentTopics recent, int origins) {
 
     static DeletedStream decode(byte[] row) {
         FieldReader in =
                 new FieldReader(
                         row, () -> new IllegalStateException("corrupt row in stream-deletions"));
-        return new DeletedStream(StreamPosition.parse(in.getText()), RecentTopics.from(in));
+        StreamPosition end = StreamPosition.parse(in.getText());
+        int count = end.offsets().length;
+        return new DeletedStream(
+                end, RecentTopics.from(in), in.atEnd() ? count : in.getInt(1, count));
     }
 
     byte[] encode() {
         FieldWriter out = new FieldWriter(256).putText(position.toString());
         recent.putTo(out);
+        if (origins < position.offsets().length) {
+            out.putNumber(origins);
+        }
         return out.toBytes();
     }
 
     /** An upper bound of the matching messages at or after a reader's offsets. */
     public long unread(long[] offsets, TopicFilter filter) {
-        // A reader of one topic stays at 0 in the other partitions.
-        boolean one =
-                !filter.hasWildcard()
-                        && Arrays.stream(offsets)
-                                .anyMatch(each -> each > 0 && each != StreamRead.SKIP);
-        return IntStream.range(0, offsets.length)
-                .filter(i -> offsets[i] != StreamRead.SKIP && (!one || offsets[i] > 0))
-                .mapToLong(i -> unread(i, Math.max(0, offsets[i]), filter))
+        long[] all = Arrays.copyOf(offsets, position.offsets().length);
+        BitSet begun = new BitSet();
+        IntStream.range(0, all.length)
+                .filter(i -> all[i] > 0 && all[i] != StreamRead.SKIP)
+                .forEach(i -> begun.set(i % origins));
+        // A reader of one topic stays at 0 in the partitions of other origins.
+        boolean one = !filter.hasWildcard() && !begun.isEmpty();
+        return IntStream.range(0, all.length)
+                .filter(
+                        i ->
+                                all[i % origins] != StreamRead.SKIP
+                                        && (!one || begun.get(i % origins)))
+                .mapToLong(i -> unread(i, Math.max(0, all[i]), filter))
                 .sum();
     }
 

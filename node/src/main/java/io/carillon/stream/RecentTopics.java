@@ -46,12 +46,12 @@ public final class RecentTopics {
     private RecentTopics() {}
 
     /** Reads backward from the stream's end, with bounded work. */
-    static CompletableFuture<RecentTopics> read(StreamStore store, StreamId stream) {
+    static CompletableFuture<RecentTopics> read(StreamStore store, StreamLayout stream) {
         StreamRead all =
                 StreamRead.of(stream, TopicFilter.of("#"))
                         .reversed()
                         .limit(PAGE_MESSAGES, PAGE_BYTES);
-        return store.resolve(stream, all.filter(), StreamStore.LATEST)
+        return store.resolve(stream.id(), all.filter(), StreamStore.LATEST)
                 .thenCompose(
                         ends -> {
                             RecentTopics recent = new RecentTopics();
@@ -89,7 +89,8 @@ public final class RecentTopics {
 
     /** A lower bound of the offsets, from this one on, that hold no match of the filter. */
     long unmatched(int partition, long offset, TopicFilter filter) {
-        if (partitions.isEmpty() || filter.pattern().startsWith("$")) { // which # does not read
+        if (partition >= partitions.size()
+                || filter.pattern().startsWith("$")) { // which # does not read
             return 0;
         }
         Range range = partitions.get(partition);

@@ -18,18 +18,23 @@ public final class StreamCatalog {
     private final BooleanSupplier complete;
     private final BooleanSupplier consumers;
     private final Function<String, Optional<DeletedStream>> deletedEnds;
+    private final @Nullable StreamLayouts layouts;
     private volatile List<StreamSpec> specs = List.of();
+    private volatile List<StreamSpec> grown = List.of();
     private volatile Map<String, Long> generations = Map.of();
+    private volatile Map<String, Integer> partitionsInFile = Map.of();
     private volatile @Nullable StreamStore store;
 
     public StreamCatalog(BooleanSupplier complete) {
-        this(complete, () -> true, _ -> Optional.empty());
+        this(complete, () -> true, _ -> Optional.empty(), null);
     }
 
     public StreamCatalog(
             BooleanSupplier complete,
             BooleanSupplier consumers,
-            Function<String, Optional<DeletedStream>> deletedEnds) {
+            Function<String, Optional<DeletedStream>> deletedEnds,
+            @Nullable StreamLayouts layouts) {
+        this.layouts = layouts;
         this.complete = complete;
         this.consumers = consumers;
         this.deletedEnds = deletedEnds;
@@ -63,7 +68,42 @@ public final class StreamCatalog {
      */
     public void replace(List<StreamSpec> next, Map<String, Long> deletions) {
         generations = Map.copyOf(deletions);
+        grown = next.stream().filter(each -> each.layout().hasGrown()).toList();
         specs = List.copyOf(next);
+    }
+
+    /** Those that have gained partitions, or are about to. */
+    public List<StreamSpec> grown() {
+        return grown;
+    }
+
+    /** The partitions that this node's configuration file asks for, by stream. */
+    public Map<String, Integer> partitionsInFile() {
+        return partitionsInFile;
+    }
+
+    public void setPartitionsInFile(Map<String, Integer> counts) {
+        partitionsInFile = Map.copyOf(counts);
+    }
+
+    /** Whether a page that was read by this layout may have overtaken a late message. */
+    public boolean isOutdated(StreamLayout used) {
+        return used.hasGrown()
+                && (layouts().store().mayHaveMissedFence()
+                        || layout(used.id()).round() != used.round());
+    }
+
+    /** Also of a stream that has lost its definition. */
+    public StreamLayout layout(StreamId id) {
+        StreamSpec spec = find(id);
+        if (spec != null) {
+            return spec.layout();
+        }
+        return layouts == null ? StreamLayout.initial(id) : layouts.of(id);
+    }
+
+    public StreamLayouts layouts() {
+        return Objects.requireNonNull(layouts, "these declarations are fixed");
     }
 
     public List<StreamSpec> all() {

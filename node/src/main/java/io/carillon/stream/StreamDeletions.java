@@ -40,7 +40,7 @@ public final class StreamDeletions {
         }
         CompletableFuture<RecentTopics> recent =
                 catalog.deletedNames() < DETAILED_ROWS_MAX
-                        ? RecentTopics.read(catalog.store(), stream.id())
+                        ? RecentTopics.read(catalog.store(), stream.layout())
                         : CompletableFuture.completedFuture(RecentTopics.NONE);
         return recent.thenCompose(topics -> withEnd(catalog.store(), stream.id(), topics))
                 .thenApply(deleted -> MetadataWrite.put(TABLE, name, deleted.encode()))
@@ -51,7 +51,12 @@ public final class StreamDeletions {
     private static CompletableFuture<DeletedStream> withEnd(
             StreamStore store, StreamId stream, RecentTopics topics) {
         return store.resolve(stream, TopicFilter.of("#"), StreamStore.LATEST)
-                .thenApply(end -> new DeletedStream(new StreamPosition(stream.key(), end), topics));
+                .thenApply(
+                        end ->
+                                new DeletedStream(
+                                        new StreamPosition(stream.key(), end),
+                                        topics,
+                                        stream.partitions()));
     }
 
     public static Optional<DeletedStream> lastEnd(MetadataStore store, String name) {

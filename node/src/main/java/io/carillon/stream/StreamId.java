@@ -2,14 +2,14 @@ package io.carillon.stream;
 
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ShardHash;
-import java.util.stream.IntStream;
+import io.carillon.topic.Partitions;
 
 /**
  * The identity of a stream's data. Offsets of one ID mean nothing under another.
  *
  * @param generation 0, or the metadata revision of the last deletion of a stream with this name
+ * @param partitions how many it was created with; {@link StreamLayout} has the current number
  * @param spread whether its first partition is placed by hash, rather than in shard 0
  * @param keyLevels a bit for each topic level of the partition key; 0 for the whole topic
  */
@@ -57,6 +57,27 @@ public record StreamId(
         return ShardHash.shardOf(keyLevels == 0 ? topic : keyOf(topic), partitions);
     }
 
+    /** The same after growth to {@code count} partitions. Must never change. */
+    int partitionOf(String topic, int count) {
+        int origin = partitionOf(topic);
+        if (origin + partitions >= count) {
+            return origin;
+        }
+        int hash = (keyLevels == 0 ? topic : keyOf(topic)).hashCode();
+        return origin
+                + partitions
+                        * Partitions.indexOf(hash, 1, Math.ceilDiv(count - origin, partitions));
+    }
+
+    /** The original partition that all keys of a partition come from. */
+    public int originOf(int partition) {
+        return partition % partitions;
+    }
+
+    StreamId withPartitions(int count) {
+        return new StreamId(name, generation, count, spread, keyLevels);
+    }
+
     private String keyOf(String topic) {
         StringBuilder key = new StringBuilder();
         int start = 0;
@@ -69,13 +90,6 @@ public record StreamId(
             start = end + 1;
         }
         return key.toString();
-    }
-
-    /** The partitions that can hold matches of a filter. */
-    public int[] partitionsOf(TopicFilter filter) {
-        return filter.hasWildcard()
-                ? IntStream.range(0, partitions).toArray()
-                : new int[] {partitionOf(filter.pattern())};
     }
 
     public int shardOf(int partition, int shardCount) {

@@ -7,7 +7,8 @@ import java.util.Arrays;
  * A request for one page of a stream.
  *
  * @param position by partition: the first offset to read, or with {@code newestFirst} the offset
- *     after it, or {@link #START}. Never modified
+ *     after it, or {@link #START}. Never modified. Partitions that were added since it was taken
+ *     are at 0
  * @param sinceMillis the earliest arrival time, inclusive
  * @param untilMillis the latest, exclusive
  * @param bytesMax the page's first message may exceed it
@@ -16,7 +17,7 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record StreamRead(
-        StreamId stream,
+        StreamLayout layout,
         TopicFilter filter,
         long[] position,
         long sinceMillis,
@@ -33,25 +34,62 @@ public record StreamRead(
     public static final long SKIP = 1L << 60;
 
     public StreamRead {
-        if (position.length != stream.partitions()
+        if (position.length < layout.id().partitions()
                 || Arrays.stream(position).anyMatch(offset -> offset < START)) {
             throw new IllegalArgumentException(
-                    "the position does not belong to stream " + stream.name());
+                    "the position does not belong to stream " + layout.id().name());
+        }
+        if (position.length < layout.partitions()) {
+            position = Arrays.copyOf(position, layout.partitions());
         }
         messagesMax = Math.clamp(messagesMax, 1, 10_000);
         bytesMax = Math.clamp(bytesMax, 1, 4 << 20);
     }
 
     /** From the oldest message, without waiting. */
-    public static StreamRead of(StreamId stream, TopicFilter filter) {
-        long[] start = new long[stream.partitions()];
+    public static StreamRead of(StreamLayout layout, TopicFilter filter) {
+        long[] start = new long[layout.partitions()];
         Arrays.fill(start, START);
-        return new StreamRead(stream, filter, start, 0, Long.MAX_VALUE, false, 256, 256 << 10, 0);
+        return new StreamRead(layout, filter, start, 0, Long.MAX_VALUE, false, 256, 256 << 10, 0);
+    }
+
+    public StreamId stream() {
+        return layout.id();
+    }
+
+    /** The partitions that a reader may follow from here without breaking the order of a key. */
+    public int[] readable() {
+        return layout.readable(wanted(), position);
+    }
+
+    /** Whether an added partition is not {@link #readable} yet. */
+    public boolean isHeldBack() {
+        return layout.hasGrown() && readable().length < wanted().length;
+    }
+
+    private int[] wanted() {
+        return Arrays.stream(layout.partitionsOf(filter))
+                .filter(each -> position[each] != SKIP)
+                .toArray();
+    }
+
+    /** Strictly by arrival time, even if that reorders a key where it changed partitions. */
+    public StreamRead byTime() {
+        return new StreamRead(
+                layout.withoutEpochs(),
+                filter,
+                position,
+                sinceMillis,
+                untilMillis,
+                newestFirst,
+                messagesMax,
+                bytesMax,
+                waitMillis);
     }
 
     public StreamRead at(long[] other) {
         return new StreamRead(
-                stream,
+                layout,
                 filter,
                 other,
                 sinceMillis,
@@ -64,7 +102,7 @@ public record StreamRead(
 
     public StreamRead between(long since, long until) {
         return new StreamRead(
-                stream,
+                layout,
                 filter,
                 position,
                 since,
@@ -77,7 +115,7 @@ public record StreamRead(
 
     public StreamRead reversed() {
         return new StreamRead(
-                stream,
+                layout,
                 filter,
                 position,
                 sinceMillis,
@@ -90,7 +128,7 @@ public record StreamRead(
 
     public StreamRead limit(int messages, int bytes) {
         return new StreamRead(
-                stream,
+                layout,
                 filter,
                 position,
                 sinceMillis,
@@ -103,7 +141,7 @@ public record StreamRead(
 
     public StreamRead waiting(long millis) {
         return new StreamRead(
-                stream,
+                layout,
                 filter,
                 position,
                 sinceMillis,

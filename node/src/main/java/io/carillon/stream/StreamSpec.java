@@ -14,7 +14,7 @@ import java.util.List;
  * @param reserved whether it rejects messages at {@code bytesMax}, and is never trimmed for space
  */
 public record StreamSpec(
-        StreamId id,
+        StreamLayout layout,
         String filter,
         List<String> filters,
         long ageMillisMax,
@@ -28,7 +28,14 @@ public record StreamSpec(
             long bytesMax,
             int perTopicMax,
             boolean reserved) {
-        this(id, filter, List.of(filter), ageMillisMax, bytesMax, perTopicMax, reserved);
+        this(
+                StreamLayout.initial(id),
+                filter,
+                List.of(filter),
+                ageMillisMax,
+                bytesMax,
+                perTopicMax,
+                reserved);
     }
 
     public StreamSpec(
@@ -36,8 +43,26 @@ public record StreamSpec(
         this(id, filter, ageMillisMax, bytesMax, perTopicMax, false);
     }
 
+    public StreamId id() {
+        return layout.id();
+    }
+
     public String name() {
-        return id.name();
+        return id().name();
+    }
+
+    /** For a message that was first routed when the stream had so many partitions. */
+    public StreamSpec routedBy(int count) {
+        return count == layout.routedCount()
+                ? this
+                : new StreamSpec(
+                        layout.routedBy(count),
+                        filter,
+                        filters,
+                        ageMillisMax,
+                        bytesMax,
+                        perTopicMax,
+                        reserved);
     }
 
     public boolean matches(Topic topic) {

@@ -48,6 +48,7 @@ import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.DeliveryLoops;
@@ -829,7 +830,9 @@ class LeadershipChangeTest {
                     outcome -> stored.add(outcome.isSuccess()));
             run();
         }
-        var page = shards.streams().read(StreamRead.of(stream, TopicFilter.of("t")));
+        var page =
+                shards.streams()
+                        .read(StreamRead.of(StreamLayout.initial(stream), TopicFilter.of("t")));
         run();
 
         assertEquals(List.of(true, true, false, true), stored);

@@ -24,6 +24,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.store.Spaces;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.StreamStore;
@@ -152,7 +153,10 @@ class StreamStorageTest {
         }
 
         assertEquals(List.of("a"), stream.read("#"));
-        assertEquals(1, stream.entries(StreamRead.of(other, TopicFilter.of("#"))).size());
+        assertEquals(
+                1,
+                stream.entries(StreamRead.of(StreamLayout.initial(other), TopicFilter.of("#")))
+                        .size());
     }
 
     @ParameterizedTest
@@ -247,7 +251,9 @@ class StreamStorageTest {
         StreamId again = new StreamId("s", 9, 6);
         stream.catalog.replace(List.of(new StreamSpec(again, "#", 0, 1 << 20, 0)), Map.of("s", 9L));
 
-        assertEquals(List.of(), stream.entries(StreamRead.of(again, TopicFilter.of("#"))));
+        assertEquals(
+                List.of(),
+                stream.entries(StreamRead.of(StreamLayout.initial(again), TopicFilter.of("#"))));
         stream.node.advanceSeconds(3);
         assertEquals(0, stream.rows("ciln"));
         assertTrue(waiting.isDone());

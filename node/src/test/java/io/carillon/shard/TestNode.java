@@ -120,7 +120,8 @@ final class TestNode {
                         trie,
                         List.of(deliveryLoop),
                         new LocalShardDelivery(1, shards),
-                        settings.features());
+                        settings.features(),
+                        null);
         shards.begin();
     }
 

@@ -15,6 +15,7 @@ import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
@@ -52,7 +53,7 @@ final class TestStream {
     }
 
     static StreamRead query(String filter) {
-        return StreamRead.of(ID, TopicFilter.of(filter));
+        return StreamRead.of(StreamLayout.initial(ID), TopicFilter.of(filter));
     }
 
     <T> T await(CompletableFuture<T> future) {

@@ -13,6 +13,7 @@ import io.carillon.simulation.world.SimOperator;
 import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.testing.Seeds;
@@ -35,7 +36,7 @@ class StreamFailoverTest {
 
     private static final StreamId ID = new StreamId("s", 0, 5, true);
     private static final StreamRead ALL =
-            StreamRead.of(ID, TopicFilter.of("#")).limit(10_000, 1 << 20);
+            StreamRead.of(StreamLayout.initial(ID), TopicFilter.of("#")).limit(10_000, 1 << 20);
 
     private final List<StreamEntry> followed = new ArrayList<>();
     private final List<SimClient> publishers = new ArrayList<>();

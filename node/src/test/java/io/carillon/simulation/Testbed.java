@@ -78,7 +78,8 @@ public final class Testbed {
     }
 
     /** Routes a message from an event loop of that node, as a connection does. */
-    public void publish(int number, Publication publication, Consumer<PublishOutcome> receipt) {
+    public void publish(
+            int number, Publication publication, @Nullable Consumer<PublishOutcome> receipt) {
         Core node = node(number);
         node.ioLoops()
                 .all()
@@ -89,7 +90,7 @@ public final class Testbed {
                                         .publish(
                                                 publication,
                                                 node.trie().match(publication.message().topic()),
-                                                receipt::accept));
+                                                receipt == null ? null : receipt::accept));
     }
 
     /** The node that leads a shard, or -1. */
@@ -109,6 +110,10 @@ public final class Testbed {
     /** Holds back what one node sends to another, until a node crashes. */
     public void cut(int from, int to) {
         cluster.network().cut(from, to);
+    }
+
+    public void heal() {
+        cluster.network().heal();
     }
 
     /** Kills a node, which loses unsynced writes. */

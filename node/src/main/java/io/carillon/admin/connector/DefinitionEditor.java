@@ -32,6 +32,7 @@ import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
+import io.carillon.stream.StreamLayouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,10 @@ final class DefinitionEditor<C> {
         Definition<C> stored = row.flatMap(definitions::parse).orElse(null);
         Definition<C> next = validate(name, request.getConfig(), stored, isPatch);
         checkPartitions(next, stored, queues);
+        Optional<MetadataWrite> growth =
+                stored != null && next.config() instanceof StreamConfig after
+                        ? StreamGuards.growth((StreamConfig) stored.config(), after, streams, store)
+                        : Optional.empty();
         for (String key : next.settings().keySet()) {
             if (WorkQueueConfig.isPolicyKey(name, kind.prefix(name) + key)) {
                 MetadataCalls.require(
@@ -162,6 +167,7 @@ final class DefinitionEditor<C> {
             change.addAllWarnings(DefinitionChecks.check(stored, next, store));
         }
         if (next.config() instanceof StreamConfig stream && !changed.isEmpty()) {
+            change.addAllWarnings(StreamGuards.checkPerTopic(stream, changed, streams));
             change.addAllWarnings(
                     StreamGuards.checkReservation(
                             stream,
@@ -183,6 +189,7 @@ final class DefinitionEditor<C> {
         List<String> lagging = List.of();
         if (commits) {
             List<MetadataWrite> writes = new ArrayList<>();
+            growth.ifPresent(writes::add);
             if (isStream()
                     && row.isEmpty()
                     && StreamGuards.isUnused(queues)
@@ -251,6 +258,9 @@ final class DefinitionEditor<C> {
         related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
         if (!overridden && isStream()) {
             writes.add(StreamDeletions.of(name, streams).join());
+            if (store.local(StreamLayouts.TABLE).containsKey(name)) {
+                writes.add(MetadataWrite.delete(StreamLayouts.TABLE, name));
+            }
         }
         if (!overridden
                 && hasPartitions()

@@ -1,11 +1,19 @@
 package io.carillon.admin.connector;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ConnectorQueues;
 import io.carillon.config.node.StreamConfig;
+import io.carillon.metadata.Capability;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +30,13 @@ final class StreamGuards {
     static List<String> check(
             @Nullable StreamConfig before, StreamConfig after, ConnectorQueues stored)
             throws Refused {
-        int partitions = before == null ? stored.getParallel() : before.partitions();
-        if (partitions != 0 && partitions != after.partitions()) {
+        if (before == null
+                && stored.getParallel() != 0
+                && stored.getParallel() != after.partitions()) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
-                    "partitions is fixed at %d for stream %s; keep that value or create a stream with another name"
-                            .formatted(partitions, after.name()));
+                    "stream %s has stored messages in %d partitions; create it with that number, which you can then raise"
+                            .formatted(after.name(), stored.getParallel()));
         }
         if (before != null && before.keyLevels() != after.keyLevels()) {
             throw new Refused(
@@ -55,6 +64,45 @@ final class StreamGuards {
             }
         }
         return warnings;
+    }
+
+    /** Returns the write that adds partitions, if the change does. */
+    static Optional<MetadataWrite> growth(
+            StreamConfig before, StreamConfig after, StreamCatalog catalog, MetadataStore store)
+            throws Refused {
+        if (after.partitions() == before.partitions()) {
+            return Optional.empty();
+        }
+        StreamSpec current = catalog.find(after.name());
+        if (current == null || !current.layout().counts().contains(before.partitions())) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "stream %s is not yet in effect on this node; try again"
+                            .formatted(after.name()));
+        }
+        if (after.partitions() < current.layout().partitions()) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "partitions of stream %s is %d and cannot be lowered; keep that value or create a stream with another name"
+                            .formatted(after.name(), current.layout().partitions()));
+        }
+        MetadataCalls.require(
+                store.features(), Capability.STREAM_GROWTH, "changing partitions of a stream");
+        return Optional.of(catalog.layouts().grow(current.id(), after.partitions()));
+    }
+
+    /** Each partition counts a topic's messages on its own. */
+    static List<String> checkPerTopic(
+            StreamConfig after, Set<String> changed, StreamCatalog catalog) {
+        StreamSpec current = catalog.find(after.name());
+        return current != null
+                        && after.perTopicMax() > 0
+                        && after.partitions() > current.id().partitions()
+                        && (changed.contains("partitions")
+                                || changed.contains("maxMessagesPerTopic"))
+                ? List.of(
+                        "a topic that moves to an added partition also keeps up to maxMessagesPerTopic earlier messages, until maxAge or maxBytes removes them")
+                : List.of();
     }
 
     static List<String> checkReservation(

@@ -8,6 +8,8 @@ import io.carillon.config.node.StreamConfig;
 import io.carillon.connector.Definition;
 import io.carillon.connector.Definitions;
 import io.carillon.shard.Shards;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -24,13 +26,17 @@ public record StreamSteps(
                 ConnectorQueues.newBuilder()
                         .setReadOnly(defined != null && defined.isReadOnly())
                         .setRevision(defined == null ? 0 : defined.revision());
+        StreamCatalog catalog = shards.features().streams();
+        StreamSpec spec = catalog.find(step.getName());
+        found.setGrowing(spec != null && spec.layout().isGrowing());
         LedShards led = new LedShards(shards);
         List<Integer> ledBefore = led.now();
         StreamSize size = StreamSize.EMPTY;
-        for (var each : StreamSize.ledHere(shards.features().streams()).entrySet()) {
+        for (var each : StreamSize.ledHere(catalog).entrySet()) {
             if (each.getKey().name().equals(step.getName()) && each.getValue().messages() > 0) {
                 size = size.plus(each.getValue());
-                found.setParallel(Math.max(found.getParallel(), each.getKey().partitions()));
+                found.setParallel(
+                        Math.max(found.getParallel(), catalog.layout(each.getKey()).partitions()));
             }
         }
         // A shard that moved meanwhile must not pass as empty.

@@ -55,6 +55,6 @@ final class ShardChecklist {
                                                         shard.getLeader(),
                                                         100 * shard.getRequestsPerSecond() / total,
                                                         shard.getRequestsPerSecond()),
-                                        "Split its busiest consumer: raise the partitions of a work queue or a sink's parallel, replace a stream by one with more partitions, or use a shared subscription; see docs/scaling.md."));
+                                        "Split its busiest consumer: raise the partitions of a work queue or stream or a sink's parallel, or use a shared subscription; see docs/scaling.md."));
     }
 }

@@ -8,6 +8,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.QueryCursor;
 import io.carillon.api.v1.ReadStreamRequest;
 import io.carillon.stream.StreamRead;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -32,7 +33,10 @@ record PageTokens(ReadStreamRequest request) {
         Arrays.stream(read.position()).forEach(cursor::addPosition);
         return Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(cursor.setChecksum(checksum(read, oldest)).build().toByteArray());
+                .encodeToString(
+                        cursor.setChecksum(checksum(read, cursor.getPositionList(), oldest))
+                                .build()
+                                .toByteArray());
     }
 
     Progress resume(StreamRead start) throws Refused {
@@ -45,13 +49,16 @@ record PageTokens(ReadStreamRequest request) {
                                     cursor.getPositionList().stream()
                                             .mapToLong(Long::longValue)
                                             .toArray());
-            List<Long> oldest = cursor.getOldestList();
-            if (checksum(read, oldest) != cursor.getChecksum()
-                    || oldest.size() != (read.newestFirst() ? read.position().length : 0)
+            List<Long> oldest = new ArrayList<>(cursor.getOldestList());
+            if (checksum(read, cursor.getPositionList(), oldest) != cursor.getChecksum()
+                    || oldest.size() != (read.newestFirst() ? cursor.getPositionCount() : 0)
                     || oldest.stream().anyMatch(offset -> offset < StreamRead.START)
                     || read.sinceMillis() < 0
                     || read.untilMillis() < 0) {
                 throw invalid();
+            }
+            while (read.newestFirst() && oldest.size() < read.position().length) {
+                oldest.add(0L); // the stream has grown
             }
             return new Progress(read, oldest);
         } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
@@ -59,7 +66,7 @@ record PageTokens(ReadStreamRequest request) {
         }
     }
 
-    private int checksum(StreamRead read, List<Long> oldest) {
+    private int checksum(StreamRead read, List<Long> position, List<Long> oldest) {
         List<Object> parts =
                 List.of(
                         read.stream().key(),
@@ -69,7 +76,7 @@ record PageTokens(ReadStreamRequest request) {
                         request.getUntil(),
                         read.sinceMillis(),
                         read.untilMillis(),
-                        Arrays.toString(read.position()),
+                        position,
                         oldest);
         CRC32C sum = new CRC32C();
         sum.update(parts.toString().getBytes(UTF_8));

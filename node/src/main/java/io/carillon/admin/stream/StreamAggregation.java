@@ -50,7 +50,9 @@ record StreamAggregation(StreamStore store, AggregateStreamRequest request, Quer
                                 .build(),
                         access);
         StreamRead read =
-                query.bounded(query.start(StreamRead.of(stream.id(), filter), nowMillis).read());
+                query.bounded(
+                        query.start(StreamRead.of(stream.layout(), filter).byTime(), nowMillis)
+                                .read());
         if (cursor.getIntervalMillis() == 0) {
             cursor.setIntervalMillis(
                     request.getInterval().isEmpty()

@@ -13,6 +13,7 @@ import io.carillon.record.QueueGap;
 import io.carillon.shard.Shards;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -101,7 +102,7 @@ record StreamInventory(
     }
 
     StreamInfo describe(StreamSpec spec) {
-        return measure(spec.id())
+        return measure(spec.layout())
                 .setFilter(spec.filter())
                 .addAllFilters(spec.filters())
                 .setMaxAge(Durations.fromMillis(spec.ageMillisMax()))
@@ -111,20 +112,21 @@ record StreamInventory(
                 .build();
     }
 
-    StreamInfo describeOrphan(StreamId id) {
-        return measure(id).setOrphaned(true).build();
+    StreamInfo describeOrphan(StreamLayout layout) {
+        return measure(layout).setOrphaned(true).build();
     }
 
-    private StreamInfo.Builder measure(StreamId id) {
+    private StreamInfo.Builder measure(StreamLayout layout) {
+        StreamId id = layout.id();
         StreamSize size = size(id);
         long unavailable =
-                IntStream.range(0, id.partitions())
+                IntStream.range(0, layout.partitions())
                         .filter(each -> !ledShards.contains(id.shardOf(each, shards)))
                         .count();
         StreamInfo.Builder info =
                 StreamInfo.newBuilder()
                         .setName(id.name())
-                        .setPartitions(id.partitions())
+                        .setPartitions(layout.partitions())
                         .setUnavailablePartitions((int) unavailable)
                         .setMessages(size.messages())
                         .setBytes(size.bytes());

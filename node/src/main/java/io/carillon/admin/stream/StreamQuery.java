@@ -10,7 +10,7 @@ import io.carillon.api.v1.ReadStreamResponse;
 import io.carillon.api.v1.StreamMessage;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.stream.StreamEntry;
-import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamStore;
@@ -29,7 +29,8 @@ record StreamQuery(StreamStore store, ReadStreamRequest request, QueryAccess acc
 
     private static final long RETRY_PAUSE_MILLIS = 100;
 
-    ReadStreamResponse page(StreamId stream, TopicFilter filter, long nowMillis) throws Refused {
+    ReadStreamResponse page(StreamLayout stream, TopicFilter filter, long nowMillis)
+            throws Refused {
         int size = MergedPage.size(request.getPageSize());
         PageTokens.Progress start = start(StreamRead.of(stream, filter), nowMillis);
         StreamRead read = start.read();
@@ -80,7 +81,7 @@ record StreamQuery(StreamStore store, ReadStreamRequest request, QueryAccess acc
     private List<Long> oldest(StreamRead read) throws Refused {
         StreamPage first =
                 fetch(
-                        StreamRead.of(read.stream(), read.filter())
+                        StreamRead.of(read.layout(), read.filter())
                                 .between(read.sinceMillis(), read.untilMillis())
                                 .limit(1, 1));
         long[] position = first.next().clone();
@@ -110,7 +111,8 @@ record StreamQuery(StreamStore store, ReadStreamRequest request, QueryAccess acc
             return read;
         }
         List<StreamEntry> newest =
-                fetch(StreamRead.of(read.stream(), read.filter()).reversed().limit(1, 1)).entries();
+                fetch(StreamRead.of(read.layout(), read.filter()).byTime().reversed().limit(1, 1))
+                        .entries();
         return newest.isEmpty()
                 ? read
                 : read.between(read.sinceMillis(), newest.getFirst().arrivalMillis() + 1);

@@ -142,6 +142,7 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
         StreamOffset start;
         try {
             start = StreamOffset.parseStart(text, nowMillis);
+            StreamStart.check(stream, start);
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }

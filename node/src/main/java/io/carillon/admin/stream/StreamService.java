@@ -125,7 +125,9 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
         List<StreamInfo> found = new ArrayList<>();
         specs.forEach(spec -> found.add(inventory.describe(spec)));
         if (all) {
-            inventory.orphans(catalog).forEach(id -> found.add(inventory.describeOrphan(id)));
+            inventory
+                    .orphans(catalog)
+                    .forEach(id -> found.add(inventory.describeOrphan(catalog.layout(id))));
         }
         found.sort(Comparator.comparing(StreamInfo::getName));
         return ListStreamsResponse.newBuilder()
@@ -137,7 +139,7 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
     private ReadStreamResponse read(ReadStreamRequest request) throws Refused {
         Selection selected = select(request.getName(), request.getFilter());
         return new StreamQuery(catalog.store(), request, selected.access())
-                .page(selected.stream().id(), selected.topics(), clock.millis());
+                .page(selected.stream().layout(), selected.topics(), clock.millis());
     }
 
     private AggregateStreamResponse aggregate(AggregateStreamRequest request) throws Refused {

@@ -75,7 +75,7 @@ public record StreamConfig(
                     "streams.*.partitions",
                     Types.integer(1, PARTITIONS_MAX),
                     "16",
-                    "Logs over which the topics are spread; cannot be changed later");
+                    "Logs over which the topics are spread; can be raised, but not lowered");
     private static final Key<List<Integer>> PARTITION_KEY =
             KEYS.optional(
                     "streams.*.partitionKey",

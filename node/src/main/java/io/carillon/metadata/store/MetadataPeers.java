@@ -60,6 +60,11 @@ public interface MetadataPeers {
     /** Completes with true if the leases of all these nodes have certainly expired. */
     CompletableFuture<Boolean> haveNoLease(List<NodeId> nodes);
 
+    /** Whether this node holds its lease. Any thread. */
+    default boolean hasLease() {
+        return true;
+    }
+
     /** How many nodes, including this one, are a majority. */
     int quorum();
 

@@ -392,6 +392,12 @@ public final class ReplicatedMetadata implements MetadataStore, AutoCloseable {
     }
 
     @Override
+    public boolean mayHaveMissedFence() {
+        Replication running = replication;
+        return running == null || !(running.peers().hasLease() || isCurrent());
+    }
+
+    @Override
     public CompletableFuture<Void> caughtUp() {
         return caughtUp.copy();
     }

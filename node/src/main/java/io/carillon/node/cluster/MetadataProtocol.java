@@ -148,6 +148,11 @@ final class MetadataProtocol implements MetadataPeers {
     }
 
     @Override
+    public boolean hasLease() {
+        return lease.isHeld();
+    }
+
+    @Override
     public int quorum() {
         return members.size() / 2 + 1;
     }

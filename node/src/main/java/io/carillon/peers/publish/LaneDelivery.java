@@ -5,7 +5,6 @@ import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.LaneId;
-import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.DropRecord;
 import io.carillon.session.PublishOutcome;
@@ -38,20 +37,10 @@ public final class LaneDelivery implements ShardDelivery {
         this.shards = shards;
     }
 
-    /**
-     * What the broker publishes or numbers itself uses one lane: a shard's outbox has many authors,
-     * and its numbers must arrive in order. A will has a sequence of its own, and takes its
-     * client's lane, ahead of the next CONNACK.
-     */
+    /** A will takes its client's lane, ahead of the next CONNACK. */
     private PublishDispatcher laneOf(Publication publication) {
-        String publisher = publication.publisherId();
-        PublishSequence sequence = publication.sequence();
-        boolean numberedByBroker =
-                sequence != null
-                        && sequence.session() < 0
-                        && publication.attachment() == 0
-                        && publication.source() != Publication.Source.WILL;
-        return lanes.size() == 1 || publisher == null || numberedByBroker
+        String publisher = publication.orderKey();
+        return lanes.size() == 1 || publisher == null
                 ? lanes.getLast()
                 : ofShard(shards.number(publisher));
     }

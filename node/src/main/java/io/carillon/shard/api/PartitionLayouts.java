@@ -7,17 +7,16 @@ import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.record.SelectedMember.AmongPartitions;
 import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +32,15 @@ public final class PartitionLayouts {
     public static final PartitionLayouts NONE = new PartitionLayouts(null);
 
     private final @Nullable MetadataStore store;
-    private volatile Map<String, PartitionedConsumer> consumers = Map.of();
-    private volatile List<Grown> grown = List.of();
+    private volatile Map<String, Declared> declared = Map.of();
 
     /** Changes that wait for a consumer's write in flight. Guarded by this. */
     private final Map<String, List<UnaryOperator<PartitionLayout>>> pending = new HashMap<>();
 
-    private record Grown(PartitionedConsumer consumer, long id, int base, AmongPartitions choice) {}
+    /**
+     * @param id see {@link PartitionAddress#consumerId}
+     */
+    public record Declared(PartitionedConsumer consumer, long id, PartitionLayout layout) {}
 
     public PartitionLayouts(@Nullable MetadataStore store) {
         this.store = store;
@@ -47,21 +48,19 @@ public final class PartitionLayouts {
 
     /** To be called after each change of a definition or of {@link #TABLE}. */
     public void declare(List<PartitionedConsumer> all) {
-        List<Grown> next = new ArrayList<>();
+        Map<String, Declared> next = new LinkedHashMap<>();
         for (PartitionedConsumer each : all) {
-            PartitionLayout layout = of(each.name(), 1);
-            if (layout.count() > layout.base()) {
-                next.add(
-                        new Grown(
-                                each,
-                                PartitionAddress.consumerId(each.name()),
-                                layout.base(),
-                                new AmongPartitions(
-                                        AmongPartitions.PREFIX + each.name(), layout.count())));
-            }
+            next.put(
+                    each.name(),
+                    new Declared(
+                            each, PartitionAddress.consumerId(each.name()), of(each.name(), 1)));
         }
-        grown = next;
-        consumers = all.stream().collect(Collectors.toMap(PartitionedConsumer::name, each -> each));
+        declared = next;
+    }
+
+    /** By name. Never modified. */
+    public Map<String, Declared> declared() {
+        return declared;
     }
 
     /** {@code base} applies if it has never grown. */
@@ -77,64 +76,30 @@ public final class PartitionLayouts {
         return row == null ? PartitionLayout.initial(base) : PartitionLayout.decode(row.value());
     }
 
-    /** Whether a work queue or sink that can gain partitions gets the topic. */
-    public boolean mayRepartition(Topic topic) {
-        return store != null
-                && !consumers.isEmpty()
-                && store.features().allows(Capability.SPREAD_PARTITIONS)
-                && consumers.values().stream().anyMatch(each -> each.matches(topic));
+    /** Whether a work queue or sink gets the topic. */
+    boolean anyMatches(Topic topic) {
+        return !declared.isEmpty()
+                && declared.values().stream().anyMatch(each -> each.consumer().matches(topic));
     }
 
-    /** For rows in which no picks mean no choice: marks the choice of the original partitions. */
-    public SharedSelection explicit(Topic topic, SharedSelection selection) {
-        return selection.isEmpty() && mayRepartition(topic)
-                ? SharedSelection.again(List.of(new AmongPartitions(AmongPartitions.PREFIX, 1)))
-                : selection;
+    /** Whether another partition may still have earlier messages of this one's keys. */
+    public boolean isWaiting(String consumer, int base, int index) {
+        return index >= base
+                && ((store != null && store.mayHaveMissedFence())
+                        || of(consumer, base).isWaiting(index));
     }
 
-    /** Adds the current counts, so that a repetition of the message goes to the same partitions. */
-    public SharedSelection pin(Topic topic, SharedSelection selection) {
-        if (grown.isEmpty()) {
-            return selection;
-        }
-        List<SharedSelection.One> all = new ArrayList<>(selection.each());
-        for (Grown each : grown) {
-            if (each.consumer().matches(topic)) {
-                all.add(new SharedSelection.One(each.choice(), null));
-            }
-        }
-        return new SharedSelection(all, selection.complete());
-    }
-
-    /** Chooses the message's partition in each consumer that has grown. */
-    public Publication address(Publication publication, SharedSelection selection) {
-        if (grown.isEmpty()) {
-            return publication;
-        }
-        List<PartitionAddress> addresses = new ArrayList<>();
-        for (Grown each : grown) {
-            if (each.consumer().matches(publication.message().topic())) {
-                int count = countFor(each, selection);
-                addresses.add(
-                        new PartitionAddress(
-                                each.id(),
-                                Partitions.indexOf(
-                                        each.consumer().keyHash(publication), each.base(), count),
-                                count));
-            }
-        }
-        return addresses.isEmpty() ? publication : publication.addressedTo(addresses);
-    }
-
-    private static int countFor(Grown consumer, SharedSelection selection) {
-        AmongPartitions current = consumer.choice();
-        for (SharedSelection.One one : selection.each()) {
-            if (one.selected() instanceof AmongPartitions(String name, int count)
-                    && name.equals(current.sharedFilter())) {
-                return Math.min(count, current.count()); // it may have been created again
-            }
-        }
-        return selection.complete() ? consumer.base() : current.count();
+    /**
+     * Whether the message's key must stay in order, and belongs to a higher partition under that
+     * count.
+     */
+    public boolean hasMoved(String consumer, Publication publication, int index, int count) {
+        Declared each = declared.get(consumer);
+        return each != null
+                && each.consumer().keepsOrder()
+                && Partitions.indexOf(
+                                each.consumer().keyHash(publication), each.layout().base(), count)
+                        > index;
     }
 
     /** Starts to add the partitions that the definition asks for. */
@@ -147,8 +112,8 @@ public final class PartitionLayouts {
     }
 
     public int wanted(String consumer) {
-        PartitionedConsumer declared = consumers.get(consumer);
-        return declared == null ? 0 : declared.partitions();
+        Declared each = declared.get(consumer);
+        return each == null ? 0 : each.consumer().partitions();
     }
 
     /** A partition has done what that layout awaits. Repeat it while the layout still does. */
@@ -171,25 +136,40 @@ public final class PartitionLayouts {
     }
 
     private synchronized void write(String consumer, int base) {
-        MetadataStore metadata = Objects.requireNonNull(store);
+
         List<UnaryOperator<PartitionLayout>> changes =
                 Objects.requireNonNull(pending.remove(consumer));
-        MetadataRow row = row(consumer);
-        PartitionLayout before = decode(row, base);
-        PartitionLayout next = before;
-        for (UnaryOperator<PartitionLayout> change : changes) {
-            next = change.apply(next);
-        }
-        if (!next.equals(before) && metadata.isCurrent()) {
+        if (!changes.isEmpty() && Objects.requireNonNull(store).isCurrent()) {
             pending.put(consumer, new ArrayList<>());
             var _ =
-                    metadata.commit(
-                                    MetadataWrite.put(TABLE, consumer, next.encode())
-                                            .ifRevision(
-                                                    row == null
-                                                            ? MetadataWrite.ABSENT
-                                                            : row.revision()))
+                    update(
+                                    consumer,
+                                    base,
+                                    layout -> {
+                                        PartitionLayout next = layout;
+                                        for (UnaryOperator<PartitionLayout> change : changes) {
+                                            next = change.apply(next);
+                                        }
+                                        return next;
+                                    })
                             .whenComplete((_, _) -> write(consumer, base));
         }
+    }
+
+    /** Fails if the row has changed elsewhere. */
+    public CompletableFuture<?> update(
+            String consumer, int base, UnaryOperator<PartitionLayout> change) {
+        MetadataRow row = row(consumer);
+        PartitionLayout before = decode(row, base);
+        PartitionLayout next = change.apply(before);
+        return next.equals(before)
+                ? CompletableFuture.completedFuture(null)
+                : Objects.requireNonNull(store)
+                        .commit(
+                                MetadataWrite.put(TABLE, consumer, next.encode())
+                                        .ifRevision(
+                                                row == null
+                                                        ? MetadataWrite.ABSENT
+                                                        : row.revision()));
     }
 }

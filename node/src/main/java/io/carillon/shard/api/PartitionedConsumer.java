@@ -18,7 +18,11 @@ public record PartitionedConsumer(String name, List<String> filters, int partiti
         TOPIC_AND_PUBLISHER
     }
 
-    boolean matches(Topic topic) {
+    public boolean keepsOrder() {
+        return key != KeyKind.TOPIC_AND_PUBLISHER;
+    }
+
+    public boolean matches(Topic topic) {
         for (int i = 0; i < filters.size(); i++) {
             if (TopicSets.matches(filters.get(i), topic.name())) {
                 return true;
@@ -28,7 +32,7 @@ public record PartitionedConsumer(String name, List<String> filters, int partiti
     }
 
     /** Must never change: the order of messages depends on it. */
-    int keyHash(Publication publication) {
+    public int keyHash(Publication publication) {
         int topic = publication.message().topic().name().hashCode();
         int publisher = Objects.hashCode(publication.publisherId());
         return switch (key) {

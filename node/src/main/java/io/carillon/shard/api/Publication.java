@@ -165,6 +165,34 @@ public record Publication(
                 partitions);
     }
 
+    public Publication in(PublishAttempt other) {
+        return new Publication(
+                message,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                sequence,
+                principal,
+                source,
+                other,
+                addresses);
+    }
+
+    /**
+     * The publisher with whose messages it must stay in order. Null for what the broker publishes
+     * or numbers itself: a shard's outbox has many authors, and its numbers must arrive in order. A
+     * will has a sequence of its own.
+     */
+    public @Nullable String orderKey() {
+        return sequence != null
+                        && sequence.session() < 0
+                        && attachment == 0
+                        && source != Source.WILL
+                ? null
+                : publisherId;
+    }
+
     /** As it goes back to its shared group. */
     public Publication returned() {
         return with(sequence == null ? null : sequence.unordered()).from(Source.RETURNED);

@@ -123,6 +123,12 @@ public record ShardFeatures(
         return () -> allows(capability);
     }
 
+    /** Whether a work queue, sink or stream that can gain partitions gets the topic. */
+    public boolean mayRepartition(Topic topic) {
+        return allows(Capability.SPREAD_PARTITIONS)
+                && (layouts.anyMatches(topic) || !streams.matching(topic).isEmpty());
+    }
+
     /** Whether a message to this topic is also retained as a Sparkplug certificate. */
     public boolean isBirth(Topic topic) {
         return sparkplug && SparkplugTopics.certificateOf(topic) != null;

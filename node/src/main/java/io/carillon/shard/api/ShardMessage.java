@@ -44,7 +44,7 @@ public record ShardMessage(Publication publication, Purpose purpose, @Nullable O
         record Appending(PartitionId partition) implements Purpose {
             public static Appending of(StreamSpec stream, Topic topic) {
                 return new Appending(
-                        new PartitionId(stream.id(), stream.id().partitionOf(topic.name())));
+                        new PartitionId(stream.id(), stream.layout().partitionOf(topic.name())));
             }
         }
     }

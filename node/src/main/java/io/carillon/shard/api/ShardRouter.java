@@ -40,6 +40,14 @@ public interface ShardRouter {
     }
 
     /**
+     * Whether the next leader might {@link #choose} among fewer partitions than this node. Any
+     * thread.
+     */
+    default boolean isRepartitioning(Topic topic) {
+        return false;
+    }
+
+    /**
      * Why a message must not be routed now; null if it may. Ask before numbering it: a numbered
      * message waits for its receivers however long that takes. Any thread.
      */

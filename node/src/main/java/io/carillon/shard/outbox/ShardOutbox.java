@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PublishSequence;
+import io.carillon.record.SelectedMember.AmongPartitions;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.session.PublishOutcome;
@@ -218,10 +219,7 @@ public final class ShardOutbox {
             Topic topic = entry.row.message().topic();
             SharedSelection selection =
                     isNew
-                            ? shard.settings()
-                                    .features()
-                                    .layouts()
-                                    .explicit(topic, router.choose(topic))
+                            ? explicit(topic, router.choose(topic))
                             : SharedSelection.again(entry.row.picks());
             if (isNew && !selection.isEmpty()) {
                 save(entry, entry.row.withPicks(selection.picks()));
@@ -262,6 +260,13 @@ public final class ShardOutbox {
                     unanswered--;
                     advance();
                 });
+    }
+
+    /** No picks mean no choice, so the choice of the original partitions needs a mark. */
+    private SharedSelection explicit(Topic topic, SharedSelection selection) {
+        return selection.isEmpty() && shard.settings().features().mayRepartition(topic)
+                ? SharedSelection.again(List.of(new AmongPartitions(AmongPartitions.PREFIX, 1)))
+                : selection;
     }
 
     private static Publication publication(Entry entry, boolean repeat) {

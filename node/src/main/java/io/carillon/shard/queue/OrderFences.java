@@ -57,6 +57,9 @@ public final class OrderFences {
         if (publication.attempt() == null) {
             return false;
         }
+        if (publication.attempt().hasFailed()) {
+            return true;
+        }
         if (expiryMillis < 0) {
             byte[] marker = read(MARKER);
             expiryMillis =
@@ -72,10 +75,17 @@ public final class OrderFences {
         return expiryMillis > 0;
     }
 
-    /** Whether the message would overtake one that this receiver has rejected. */
+    /** Whether the message would overtake a rejected one. */
     public boolean blocks(Publication publication, String receiver) {
+        return (publication.attempt() != null && publication.attempt().hasFailed())
+                || hasRejected(publication, receiver);
+    }
+
+    /** The same without what other receivers have rejected. */
+    public boolean hasRejected(Publication publication, String receiver) {
         PublishAttempt fence = mayBlock(publication) ? fence(source(publication, receiver)) : null;
-        return fence != null && !Objects.requireNonNull(publication.attempt()).isAfter(fence);
+        return fence != null
+                && !Objects.requireNonNull(publication.attempt()).unmarked().isAfter(fence);
     }
 
     /** The receiver has rejected the message. */
@@ -86,7 +96,8 @@ public final class OrderFences {
         }
         long source = source(publication, receiver);
         PublishAttempt before = fence(source);
-        PublishAttempt fence = before == null || attempt.isAfter(before) ? attempt : before;
+        PublishAttempt fence =
+                before == null || attempt.unmarked().isAfter(before) ? attempt.unmarked() : before;
         recent.putLast(source, fence);
         unflushed++;
         expiryMillis = shard.now() + DeduplicationTable.WILL_KEPT_MILLIS;

@@ -271,6 +271,12 @@ final class Placement {
             if (!queue.partition().accept(publication)) {
                 return;
             }
+            // No node makes the added partitions wait for a late QoS 0 message.
+            if (receipt == null && queue.partition().isOvertaken(publication)) {
+                shard.metrics().refused.increment();
+                drop(queue.client(), publication, publication.qos(), DropRecord.Reason.NO_LEADER);
+                return;
+            }
             SinkQueue sink = queue.sink();
             if (sink == null) {
                 addJob(queue);

@@ -7,10 +7,18 @@ import java.util.Arrays;
 public record Assignment(int index, int count) {
     public static final Assignment ALL = new Assignment(0, 1);
 
-    /** The position without the other queues' partitions. */
-    public long[] restrict(long[] offsets) {
-        long[] own = new long[offsets.length];
-        Arrays.setAll(own, i -> i % count == index ? offsets[i] : StreamRead.SKIP);
-        return own;
+    /**
+     * The read without the other queues' partitions. A key stays with its queue when the stream
+     * grows.
+     */
+    public StreamRead restrict(StreamRead read) {
+        long[] own = new long[read.position().length];
+        Arrays.setAll(
+                own,
+                i ->
+                        read.stream().originOf(i) % count == index
+                                ? read.position()[i]
+                                : StreamRead.SKIP);
+        return read.at(own);
     }
 }

@@ -43,12 +43,12 @@ public final class InheritedCursor {
 
     private static StreamCursor earliest(StreamCursor one, StreamCursor other) {
         long since = Math.min(one.sinceMillis(), other.sinceMillis());
-        if (one.stream() != other.stream() || one.offsets().length != other.offsets().length) {
+        if (one.stream() != other.stream() || one.isResolved() != other.isResolved()) {
             // The time 0 would mean that the reader has not started.
             return StreamCursor.startingAt(new StreamOffset(Math.max(1, since)));
         }
-        long[] offsets = new long[one.offsets().length];
-        Arrays.setAll(offsets, i -> Math.min(one.offsets()[i], other.offsets()[i]));
+        long[] offsets = new long[Math.max(one.offsets().length, other.offsets().length)];
+        Arrays.setAll(offsets, i -> Math.min(one.offset(i), other.offset(i)));
         return new StreamCursor(
                 one.stream(),
                 since,

@@ -225,7 +225,7 @@ final class StreamReader {
                 startsAtEnd()
                         ? start
                         : start.exceptionally(
-                                _ -> StreamRead.of(stream.id(), topics(stream)).position()),
+                                _ -> StreamRead.of(stream.layout(), topics(stream)).position()),
                 offsets ->
                         move(
                                 StreamStart.at(
@@ -241,21 +241,32 @@ final class StreamReader {
 
     private void read(StreamSpec stream) {
         StreamRead read =
-                StreamRead.of(stream.id(), topics(stream))
-                        .at(session.assignment().restrict(cursor.offsets()))
+                session.assignment()
+                        .restrict(
+                                StreamRead.of(stream.layout(), topics(stream)).at(cursor.offsets()))
                         .between(cursor.sinceMillis(), Long.MAX_VALUE)
                         .limit(pageMessages, PAGE_BYTES)
                         .waiting(WAIT_MILLIS);
         PageMemory.Lease next = catalog.store().pageMemory().lease();
         lease = next;
         neededBytes = 0;
-        passesStart = cursor.sinceMillis() <= session.nowMillis();
+        passesStart = cursor.sinceMillis() <= session.nowMillis() && !read.isHeldBack();
         CompletableFuture<StreamPage> page = catalog.store().read(read);
         request = page;
         var _ =
                 page.thenAccept(next::charge)
                         .whenComplete(
-                                (_, _) -> session.post(() -> completed(page, this::checkRights)));
+                                (_, _) ->
+                                        session.post(
+                                                () -> completed(page, it -> checkOrder(read, it))));
+    }
+
+    private void checkOrder(StreamRead read, StreamPage page) {
+        if (catalog.isOutdated(read.layout())) {
+            paused = true;
+        } else {
+            checkRights(page);
+        }
     }
 
     /** Permissions are checked after the wait for a page, during which they may change. */
@@ -322,7 +333,7 @@ final class StreamReader {
     private StreamCursor passing(long[] offsets, boolean endsPage, long missed) {
         long gap = cursor.gap() + missed;
         for (Displaced each : displaced) {
-            if (each.offset() >= cursor.offsets()[each.partition()]
+            if (each.offset() >= cursor.offset(each.partition())
                     && each.offset() < offsets[each.partition()]) {
                 gap += each.messages();
             }

@@ -56,7 +56,7 @@ public final class StreamStart {
         if (stream != null
                 && position != null
                 && position.stream() == stream.id().key()
-                && position.offsets().length != stream.id().partitions()) {
+                && !stream.layout().counts().contains(position.offsets().length)) {
             throw new InvalidTopic(
                     "the position is incomplete; use the whole value of a stream-position property");
         }
@@ -81,7 +81,7 @@ public final class StreamStart {
     }
 
     public static boolean belongs(StreamCursor cursor, StreamId stream) {
-        return cursor.stream() == stream.key() && cursor.offsets().length == stream.partitions();
+        return cursor.stream() == stream.key() && cursor.offsets().length >= stream.partitions();
     }
 
     /**
@@ -96,8 +96,7 @@ public final class StreamStart {
                         .filter(
                                 end ->
                                         end.position().stream() == former.stream()
-                                                && end.position().offsets().length
-                                                        == offsets.length)
+                                                && end.origins() <= offsets.length)
                         .map(end -> end.unread(offsets, topics))
                         .orElse(1L);
         return new StreamCursor(

@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.api.PartitionLayout;
@@ -7,13 +8,14 @@ import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
+import java.util.List;
 
 /**
  * A session as one partition of a work queue or sink, and its part in their growth. On the shard's
  * loop.
  */
 public final class QueuePartition {
-    /** For messages that were routed by the former layout and are still in flight. */
+    /** For QoS 0 messages that were routed by the former layout and are still in flight. */
     private static final long GRACE_MILLIS = 2_000;
 
     private static final long RETRY_MILLIS = 100;
@@ -33,6 +35,9 @@ public final class QueuePartition {
 
     /** The count for which the grace period is over. */
     private int fencedCount;
+
+    /** The count for which it has been drained. */
+    private int drainedCount;
 
     private boolean busy;
 
@@ -77,9 +82,7 @@ public final class QueuePartition {
         if (!wanted.contains(publication.message().topic(), publication.addresses())) {
             return false;
         }
-        PartitionAddress address =
-                PartitionAddress.find(publication.addresses(), wanted.consumer());
-        int count = address == null ? wanted.count() : address.count();
+        int count = countOf(publication);
         if (count != newestCount) {
             olderEndSeq = session.outbox().endSeq() + (count < newestCount ? 1 : 0);
             newestCount = Math.max(newestCount, count);
@@ -87,9 +90,24 @@ public final class QueuePartition {
         return true;
     }
 
+    private int countOf(Publication publication) {
+        PartitionAddress address =
+                PartitionAddress.find(publication.addresses(), wanted.consumer());
+        return address == null ? wanted.count() : address.count();
+    }
+
+    /** Whether an added partition may have delivered later messages of this one's key. */
+    public boolean isOvertaken(Publication publication) {
+        PartitionLayout layout = layout();
+        int drained =
+                Math.max(drainedCount, layout.awaits(index) ? layout.settled() : layout.count());
+        return countOf(publication) < drained
+                && layouts.hasMoved(consumer, publication, index, drained);
+    }
+
     /** Whether another partition may still have earlier messages of its keys. */
     public boolean isWaiting() {
-        return index >= wanted.count() && index >= layout().settled();
+        return layouts.isWaiting(consumer, wanted.count(), index);
     }
 
     /**
@@ -119,6 +137,7 @@ public final class QueuePartition {
         } else if (ordered && fencedCount < layout.count()) {
             fence(layout.count());
         } else if (!ordered || isDrained(layout.count())) {
+            drainedCount = layout.count();
             busy = true;
             reportOnceDurable(layout, ordered);
         }
@@ -149,7 +168,13 @@ public final class QueuePartition {
 
     /** The write conflicts with those of other leaders, so it is repeated soon. */
     private void reportOnceDurable(PartitionLayout layout, boolean ordered) {
+        if (!shard.journal().takesMore()) {
+            busy = false;
+            return;
+        }
         shard.journal().commitPiggybacked();
+        // A deposed leader, which may lack messages, cannot commit this.
+        shard.journal().append(new ShardRecord.Combined(List.of()));
         shard.journal()
                 .whenDurable(
                         () -> {

@@ -97,7 +97,7 @@ final class PartitionServer {
             case Seek(long millis) -> millis != StreamStore.LATEST;
             case Measure(long oldestBytes) -> oldestBytes > 0;
             case Erase erase -> erase.from() == 0;
-            case Poll _, Trim _, PartitionRequest.Lag _ -> false;
+            case Poll _, Trim _, PartitionRequest.Lag _, PartitionRequest.End _ -> false;
         };
     }
 
@@ -183,6 +183,12 @@ final class PartitionServer {
                     new PartitionResponse.Unread(lag(partition, lag, retainedSince, now));
             case Seek(long millis) ->
                     new Offset(partition.offsetAt(Math.max(millis, retainedSince)));
+            case PartitionRequest.End _ -> {
+                shard.journal().requireRoom();
+                // A deposed leader, which may lack messages, cannot commit this.
+                shard.journal().append(new ShardRecord.Combined(List.of()));
+                yield new Offset(partition.state.end);
+            }
             case Poll(long from) -> changes(partition, from);
             case Erase erase -> erase(partition, erase);
             case Measure(long bytes) ->

@@ -72,7 +72,8 @@ final class RetentionScheduler {
         Progress own = progress.computeIfAbsent(state.id, _ -> new Progress());
         own.uncheckedBytes += bytes;
         if (own.uncheckedBytes
-                > Math.clamp(slack / spec.id().partitions(), CHECK_BYTES_MIN, CHECK_BYTES_MAX)) {
+                > Math.clamp(
+                        slack / spec.layout().partitions(), CHECK_BYTES_MIN, CHECK_BYTES_MAX)) {
             client.checkSize(spec.id(), own.uncheckedBytes);
             own.uncheckedBytes = 0;
         }

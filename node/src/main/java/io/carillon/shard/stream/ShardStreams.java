@@ -9,11 +9,15 @@ import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.client.StreamClient;
 import io.carillon.stream.partition.PartitionId;
 import io.carillon.stream.partition.PartitionRequest;
 import io.carillon.stream.partition.PartitionResponse;
 import io.carillon.topic.Targets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,9 @@ public final class ShardStreams {
     private final PartitionServer server;
     private final RetentionScheduler retention;
     private final StreamBudget budget;
+
+    /** Ahead of the catalog, which learns of a seal later. */
+    private final Map<StreamId, Integer> sealedCounts = new HashMap<>();
 
     public ShardStreams(
             ShardContext shard,
@@ -64,6 +71,9 @@ public final class ShardStreams {
     /** Called about once a second. */
     public void tick() {
         server.tick();
+        if (shard.number() == 0) {
+            client.advanceGrowth();
+        }
         if (shard.journal().takesMore()) {
             retention.tick();
         }
@@ -75,6 +85,10 @@ public final class ShardStreams {
     public void append(PartitionId id, Publication publication, @Nullable Receipt receipt) {
         if (catalog.isDeleted(id.stream())) {
             queues.respond(receipt, PublishOutcome.Stored.STORED);
+            return;
+        }
+        if (receipt == null && isOvertaken(id, publication)) {
+            shard.metrics().refused.increment();
             return;
         }
         if (!queues.hasRoom()) {
@@ -100,6 +114,21 @@ public final class ShardStreams {
         }
     }
 
+    /** No node makes readers wait for a late QoS 0 message, so it would be out of order. */
+    private boolean isOvertaken(PartitionId id, Publication publication) {
+        if (catalog.grown().isEmpty()) {
+            return false;
+        }
+        StreamLayout layout = catalog.layout(id.stream());
+        int sealed =
+                Math.max(
+                        layout.counts().get(layout.epochs().size()),
+                        sealedCounts.getOrDefault(id.stream(), 0));
+        return layout.hasGrown()
+                && layout.routedBy(sealed).partitionOf(publication.message().topic().name())
+                        > id.number();
+    }
+
     /** The name under which a partition records the numbers of its messages. */
     public String via(PartitionId id) {
         return partitions.via(id);
@@ -107,6 +136,9 @@ public final class ShardStreams {
 
     public void serve(
             PartitionId id, PartitionRequest request, CompletableFuture<PartitionResponse> result) {
+        if (request instanceof PartitionRequest.End) {
+            sealedCounts.put(id.stream(), catalog.layout(id.stream()).routedCount());
+        }
         server.serve(id, request, result);
     }
 

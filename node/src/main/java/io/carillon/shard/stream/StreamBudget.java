@@ -112,7 +112,7 @@ final class StreamBudget implements BudgetMonitor.History {
     }
 
     private long partHere(StreamSpec spec) {
-        int all = spec.id().partitions();
+        int all = spec.layout().partitions();
         return spec.bytesMax()
                 * IntStream.range(0, all)
                         .filter(

@@ -47,7 +47,7 @@ public record StoredSelection(ShardContext shard) {
     }
 
     SharedSelection ofWill(long session, Topic topic) {
-        boolean partitioned = shard.settings().features().layouts().mayRepartition(topic);
+        boolean partitioned = shard.settings().features().mayRepartition(topic);
         boolean groups = shard.trie().hasGroups();
         if (!partitioned && !groups) {
             return SharedSelection.NONE;

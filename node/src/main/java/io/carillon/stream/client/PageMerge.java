@@ -15,8 +15,8 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds one page by merging slices of partitions by arrival time. Each partition first supplies
- * twice its share of the page; one that runs dry is read again with a larger share.
+ * Builds one page by merging slices of partitions by epoch and arrival time. Each partition first
+ * supplies twice its share of the page; one that runs dry is read again with a larger share.
  */
 final class PageMerge {
 
@@ -28,7 +28,8 @@ final class PageMerge {
     private final List<StreamEntry> entries = new ArrayList<>();
     private final PriorityQueue<Source> sources =
             new PriorityQueue<>(
-                    Comparator.comparingLong(Source::rank)
+                    Comparator.<Source>comparingInt(source -> source.epoch)
+                            .thenComparingLong(Source::rank)
                             .thenComparing(Source::isDry)
                             .thenComparingInt(source -> source.partition.number()));
     private final List<Displaced> displaced = new ArrayList<>();
@@ -117,6 +118,9 @@ final class PageMerge {
         final int divisor;
         int used;
 
+        /** Of the next offset; negated for the newest first. */
+        int epoch;
+
         Source(PartitionId partition, Slice slice, int divisor) {
             this.partition = partition;
             this.slice = slice;
@@ -144,6 +148,11 @@ final class PageMerge {
             position[partition.number()] =
                     isDry() ? slice.next() : head().offset() + (read.newestFirst() ? 1 : 0);
             if (!isDry() || !slice.atEnd()) {
+                int number = partition.number();
+                epoch =
+                        read.newestFirst()
+                                ? -read.layout().epoch(number, position[number] - 1)
+                                : read.layout().epoch(number, position[number]);
                 sources.add(this);
             }
         }

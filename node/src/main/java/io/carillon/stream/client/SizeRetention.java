@@ -129,7 +129,7 @@ final class SizeRetention {
 
     /** Completes with true if another round can remove more. */
     private CompletableFuture<Boolean> round(StreamSpec spec, long limit, double depth) {
-        return measure(spec.id(), new long[spec.id().partitions()])
+        return measure(spec.id(), new long[spec.layout().partitions()])
                 .thenCompose(sizes -> removeExcess(spec, limit, sizes, depth));
     }
 
@@ -140,7 +140,7 @@ final class SizeRetention {
         if (excess <= 0) {
             return CompletableFuture.completedFuture(false);
         }
-        long[] wanted = new long[spec.id().partitions()];
+        long[] wanted = new long[spec.layout().partitions()];
         Arrays.fill(wanted, 1);
         for (Map.Entry<Integer, Usage> each : sizes.entrySet()) {
             double share = Math.min(1, depth * each.getValue().bytes() / total);
@@ -166,7 +166,7 @@ final class SizeRetention {
                                                                         partition.number(),
                                                                         found)));
         return PartitionCalls.forEach(
-                        stream, IntStream.range(0, stream.partitions()).toArray(), step)
+                        stream, IntStream.range(0, oldestBytes.length).toArray(), step)
                 .thenApply(_ -> all);
     }
 
@@ -175,7 +175,7 @@ final class SizeRetention {
         long left = total(all);
         // Later appends request their own round; chasing them here would never end.
         long target = Math.max(limit, left - excess);
-        long[] cuts = new long[spec.id().partitions()];
+        long[] cuts = new long[spec.layout().partitions()];
         for (Candidate next : oldestFirst(all)) {
             if (left <= target || left == next.run().bytes()) {
                 break; // the newest message stays, whatever its size

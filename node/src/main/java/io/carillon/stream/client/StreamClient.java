@@ -8,6 +8,7 @@ import io.carillon.stream.PartitionStats;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamLag;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamStore;
@@ -45,6 +46,7 @@ public final class StreamClient implements StreamStore {
     private final PartitionCalls calls;
     private final PageScheduler pages;
     private final SizeRetention retention;
+    private final StreamGrowth growth;
     private final Map<StreamId, StreamWatch> watches = new HashMap<>();
     private final Map<Integer, Supplier<List<PartitionStats>>> leaders = new ConcurrentHashMap<>();
     private volatile PartitionTransport transport;
@@ -60,6 +62,7 @@ public final class StreamClient implements StreamStore {
                         loop, (partition, request) -> transport.send(partition, request));
         this.pages = new PageScheduler(calls, Math.min(PAGES_BYTES_MAX, shardsBytesMax));
         this.retention = new SizeRetention(calls, catalog);
+        this.growth = new StreamGrowth(calls, catalog);
     }
 
     /** Reaches the leaders on other nodes from now on. */
@@ -79,6 +82,13 @@ public final class StreamClient implements StreamStore {
     /** Enforces a stream's {@code maxBytes} within a second, or at once after much growth. */
     public void checkSize(StreamId stream, long grownBytes) {
         loop.offer(() -> retention.request(stream, grownBytes));
+    }
+
+    /** Continues to add partitions to the streams that are growing. */
+    public void advanceGrowth() {
+        if (!catalog.grown().isEmpty() || !catalog.partitionsInFile().isEmpty()) {
+            loop.offer(growth::advance);
+        }
     }
 
     /** Drops the oldest messages of a stream that exceeds its part of the disk budget. */
@@ -103,7 +113,7 @@ public final class StreamClient implements StreamStore {
                                     (partition, request) ->
                                             calls.once(partition, request, Slice.class),
                                     read,
-                                    read.stream().partitionsOf(read.filter())));
+                                    read.layout().partitionsOf(read.filter())));
         }
         CompletableFuture<StreamPage> page = new CompletableFuture<>();
         loop.offer(() -> watches.computeIfAbsent(read.stream(), this::watch).read(read, page));
@@ -118,9 +128,9 @@ public final class StreamClient implements StreamStore {
     @Override
     public CompletableFuture<StreamLag> lag(StreamRead read) {
         // The other partitions report only their size.
-        long[] offsets = new long[read.stream().partitions()];
+        long[] offsets = new long[read.layout().partitions()];
         Arrays.fill(offsets, StreamRead.SKIP);
-        for (int each : read.stream().partitionsOf(read.filter())) {
+        for (int each : read.layout().partitionsOf(read.filter())) {
             offsets[each] = read.position()[each];
         }
         List<StreamLag> parts = new ArrayList<>();
@@ -147,13 +157,14 @@ public final class StreamClient implements StreamStore {
     @Override
     public CompletableFuture<long[]> resolve(
             StreamId stream, TopicFilter filter, long sinceMillis) {
-        long[] position = new long[stream.partitions()];
+        StreamLayout layout = catalog.layout(stream);
+        long[] position = new long[layout.partitions()];
         Function<PartitionId, CompletableFuture<?>> seek =
                 partition ->
                         calls.retrying(partition, new Seek(sinceMillis), Offset.class)
                                 .thenAccept(
                                         offset -> position[partition.number()] = offset.value());
-        return onLoop(() -> PartitionCalls.forEach(stream, stream.partitionsOf(filter), seek))
+        return onLoop(() -> PartitionCalls.forEach(stream, layout.partitionsOf(filter), seek))
                 .thenApply(_ -> position);
     }
 
@@ -166,7 +177,8 @@ public final class StreamClient implements StreamStore {
                     eraseRest(partition, new Erase(filter, 0, Long.MAX_VALUE, dryRun), count, done);
                     return done;
                 };
-        return onLoop(() -> PartitionCalls.forEach(stream, stream.partitionsOf(filter), erase))
+        int[] partitions = catalog.layout(stream).partitionsOf(filter);
+        return onLoop(() -> PartitionCalls.forEach(stream, partitions, erase))
                 .thenApply(_ -> count.sum());
     }
 

@@ -32,6 +32,9 @@ final class StreamWatch {
 
     private static final int EMPTY_READS_MAX = 4;
 
+    /** No message announces a seal, so a read that waits for one returns early. */
+    private static final long HELD_BACK_MILLIS = 250;
+
     private final PartitionCalls calls;
     private final PageScheduler pages;
     private final StreamCatalog catalog;
@@ -46,6 +49,7 @@ final class StreamWatch {
     private final Map<String, Set<Waiter>> parked = new HashMap<>();
 
     private int open;
+    private int knownPartitions;
     private boolean used;
     private boolean closed;
 
@@ -60,6 +64,7 @@ final class StreamWatch {
         this.catalog = catalog;
         this.stream = stream;
         this.onClose = onClose;
+        this.knownPartitions = catalog.layout(stream).partitions();
         calls.loop().schedule(IDLE_MILLIS, this::closeIfIdle);
     }
 
@@ -67,7 +72,11 @@ final class StreamWatch {
         used = true;
         open++;
         Waiter waiter = new Waiter(read, result);
-        Loop.Timer timer = calls.loop().schedule(read.waitMillis(), waiter::expire);
+        long waitMillis =
+                read.isHeldBack()
+                        ? Math.min(HELD_BACK_MILLIS, read.waitMillis())
+                        : read.waitMillis();
+        Loop.Timer timer = calls.loop().schedule(waitMillis, waiter::expire);
         Runnable release =
                 () -> {
                     open--;
@@ -99,7 +108,15 @@ final class StreamWatch {
         return changes;
     }
 
+    private boolean hasGrownBeyond(int partitions) {
+        return !catalog.grown().isEmpty() && catalog.layout(stream).partitions() > partitions;
+    }
+
     private void poll(PartitionId partition, RecentChanges known) {
+        if (hasGrownBeyond(knownPartitions)) {
+            knownPartitions = catalog.layout(stream).partitions();
+            calls.loop().offer(() -> allParked().forEach(Waiter::expire));
+        }
         if (catalog.isDeleted(stream)) {
             allParked().forEach(Waiter::expire);
         } else if (!closed) {
@@ -170,10 +187,7 @@ final class StreamWatch {
         Waiter(StreamRead read, CompletableFuture<StreamPage> result) {
             this.read = read;
             this.result = result;
-            this.partitions =
-                    Arrays.stream(stream.partitionsOf(read.filter()))
-                            .filter(each -> read.position()[each] != StreamRead.SKIP)
-                            .toArray();
+            this.partitions = read.readable();
             this.prefix = FilterPrefix.of(read.filter());
             this.position = read.position().clone();
         }
@@ -187,7 +201,9 @@ final class StreamWatch {
             }
             if (Arrays.stream(partitions).anyMatch(this::mayHaveMatch)) {
                 pages.submit(this);
-            } else if (expired || catalog.isDeleted(stream)) {
+            } else if (expired
+                    || catalog.isDeleted(stream)
+                    || hasGrownBeyond(read.layout().partitions())) {
                 result.complete(new StreamPage(List.of(), position, 0, true, false));
             } else {
                 parked.computeIfAbsent(prefix, _ -> new LinkedHashSet<>()).add(this);

@@ -37,6 +37,7 @@ public final class PartitionCodec {
     private static final int MEASURE = 5;
     private static final int TRIM = 6;
     private static final int LAG = 20;
+    private static final int END = 21;
 
     /** A request with its destination. */
     public record Call(PartitionId partition, PartitionRequest request) {}
@@ -59,6 +60,7 @@ public final class PartitionCodec {
             case PartitionRequest.Lag(TopicFilter filter, long from, long since) ->
                     out.putByte(LAG).putText(filter.text()).putNumber(from).putNumber(since);
             case Seek(long millis) -> out.putByte(SEEK).putNumber(millis);
+            case PartitionRequest.End _ -> out.putByte(END);
             case Poll(long from) -> out.putByte(POLL).putNumber(from);
             case Erase(TopicFilter filter, long from, long to, boolean dryRun) ->
                     out.putByte(ERASE)
@@ -137,6 +139,7 @@ public final class PartitionCodec {
                     new PartitionRequest.Lag(
                             TopicFilter.of(in.getText()), in.getNumber(), in.getNumber());
             case SEEK -> new Seek(in.getNumber());
+            case END -> new PartitionRequest.End();
             case POLL -> new Poll(in.getNumber());
             case ERASE ->
                     new Erase(
@@ -180,7 +183,7 @@ public final class PartitionCodec {
                                     in.getNumber(),
                                     Double.longBitsToDouble(in.getLong()),
                                     in.getNumber()));
-            case Seek _, Trim _ -> new Offset(in.getNumber());
+            case Seek _, Trim _, PartitionRequest.End _ -> new Offset(in.getNumber());
             case Poll _ ->
                     new Changes(
                             in.getNumber(),

@@ -18,7 +18,7 @@ public record PartitionId(StreamId stream, int number) {
 
     public static PartitionId from(FieldReader in) {
         StreamId stream = StreamId.from(in);
-        return new PartitionId(stream, in.getInt(0, stream.partitions() - 1));
+        return new PartitionId(stream, in.getInt(0, StreamId.PARTITIONS_MAX - 1));
     }
 
     @Override

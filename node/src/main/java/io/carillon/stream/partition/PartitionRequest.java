@@ -31,6 +31,11 @@ public sealed interface PartitionRequest {
     record Seek(long sinceMillis) implements PartitionRequest {}
 
     /**
+     * Finds the next {@link PartitionResponse.Offset}, confirmed by a commit. From feature level 4.
+     */
+    record End() implements PartitionRequest {}
+
+    /**
      * Waits a few seconds for {@link PartitionResponse.Changes} from an offset on. A negative one
      * returns at once.
      */

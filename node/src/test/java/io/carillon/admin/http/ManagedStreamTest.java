@@ -102,7 +102,7 @@ final class ManagedStreamTest {
                         .contains("stream s stores the message"));
         start();
         run(0, "s +dev/# +2 ", "stream list");
-        run(1, "fixed at 16", "stream update s --set partitions=2");
+        run(1, "is 16 and cannot be lowered", "stream update s --set partitions=2");
         run(0, "Warning.*new maxBytes", "stream update s --set maxBytes=1KiB --dry-run");
         run(
                 1,
@@ -125,6 +125,28 @@ final class ManagedStreamTest {
         run(3, "no stream", "stream delete s");
         run(0, "Created", CREATE);
         assertEquals(List.of(), read("payload", ""));
+    }
+
+    @Test
+    void queriesAndErasureCoverAddedPartitions() throws Exception {
+        start();
+        run(0, "Created", CREATE + " --set partitions=1");
+        ok("POST publish/dev/a", "a");
+        ok("POST publish/dev/a", "b");
+        String earlier = secondPage("newestFirst=true&");
+        run(0, "Updated", "stream update s --set partitions=32 --wait");
+        ok("POST publish/dev/a", "c");
+        start();
+        assertEquals(List.of("a", "b", "c"), read("payload", "--filter dev/a"));
+        assertEquals(
+                List.of("c", "b", "a"),
+                fields("payload", ok(MESSAGES + "format=jsonl&newestFirst=true", "").body()));
+        assertEquals(List.of("a"), fields("payload", ok(earlier, "").body()));
+        run(0, "Warning.*added partition", "stream update s --set maxMessagesPerTopic=9 --dry-run");
+        run(0, "Erased 3", "stream erase s --filter dev/a --yes");
+        run(0, "Deleted", "stream delete s");
+        run(0, "Created", CREATE + " --set partitions=1");
+        run(0, "Updated", "stream update s --set partitions=2");
     }
 
     @Test
@@ -337,7 +359,7 @@ final class ManagedStreamTest {
         run(1, "read-only", "stream delete s --force");
         start();
         run(0, "old +no definition +1 ", "stream list");
-        run(1, "fixed at 16", CREATE + " --set partitions=1");
+        run(1, "in 16 partitions", CREATE + " --set partitions=1");
         run(0, "Created", CREATE);
         run(1, "has 1 message", "stream delete old");
         run(0, "Deleted", "stream delete old --force");

@@ -10,6 +10,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.v1.ReadStreamRequest;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamRead;
 import io.carillon.testing.Cost;
 import java.util.Base64;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Any time or page token of a query is within range, or an invalid argument. */
 final class StreamQueryFuzzTest {
     private static final StreamRead READ =
-            StreamRead.of(new StreamId("s", 0, 2), TopicFilter.of("#"));
+            StreamRead.of(StreamLayout.initial(new StreamId("s", 0, 2)), TopicFilter.of("#"));
 
     static Stream<Arguments> parameters() {
         return Stream.of(

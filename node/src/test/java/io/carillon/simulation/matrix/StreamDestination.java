@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.simulation.Testbed;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class StreamDestination implements Destination {
                                 node.features()
                                         .streams()
                                         .store()
-                                        .read(StreamRead.of(STREAM, filter)));
+                                        .read(StreamRead.of(StreamLayout.initial(STREAM), filter)));
         assertFalse(
                 page.entries().isEmpty() && received().getLast().size() > 0,
                 "a query finds nothing");

@@ -11,6 +11,8 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.Publication;
 import io.carillon.simulation.Testbed;
 import io.carillon.simulation.world.SimOperator;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,18 @@ final class ReplayBench {
         Map<String, Object> all = new TreeMap<>(Map.of("filter", "d/#", "partitions", 4));
         all.putAll(settings);
         finish(nodes.operator().define(ConnectorKind.STREAM, "s", all));
+    }
+
+    void grow(int partitions) {
+        finish(nodes.operator().commit(catalog().layouts().grow(layout().id(), partitions)));
+    }
+
+    StreamLayout layout() {
+        return catalog().find("s").layout();
+    }
+
+    private StreamCatalog catalog() {
+        return nodes.node(0).shards().features().streams();
     }
 
     void delete() {

@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.stream.PageMemory;
 import io.carillon.stream.StreamEntry;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamPage;
 import io.carillon.stream.StreamRead;
 import io.carillon.stream.partition.PartitionId;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Partition 0 responds at once, and partition 1 when the test lets it. */
 final class StreamPageLimitTest {
     private static final StreamRead READ =
-            StreamRead.of(new StreamId("s", 0, 2), TopicFilter.of("#"));
+            StreamRead.of(StreamLayout.initial(new StreamId("s", 0, 2)), TopicFilter.of("#"));
 
     private final StreamEntry entry =
             new StreamEntry(

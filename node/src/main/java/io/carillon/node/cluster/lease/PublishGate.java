@@ -107,6 +107,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     }
 
     @Override
+    public boolean isRepartitioning(Topic topic) {
+        return router.isRepartitioning(topic);
+    }
+
+    @Override
     public boolean isInSync() {
         return isHeld();
     }

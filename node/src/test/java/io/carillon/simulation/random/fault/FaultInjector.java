@@ -69,6 +69,7 @@ public final class FaultInjector {
     }
 
     public void start() {
+        new GrowthFaults(run, network).start();
         run.repeat(
                 run.plan.pick("fault interval", 400, 800, 1_500),
                 () -> {
@@ -113,6 +114,7 @@ public final class FaultInjector {
             case RESTART -> nodes.restart(node);
             case PAUSE -> nodes.pause(node, millis);
             case TIMED_FAILOVER -> false; // needs a cluster without other faults: see failOne
+            case CUT_DURING_GROWTH -> false; // see GrowthFaults
             case SHARD_OUTAGE -> nodes.shardOutage();
             case PARTITION -> network.partition(node);
             case ONE_WAY_PARTITION -> network.oneWay(node);

@@ -41,7 +41,9 @@ public enum Fault {
     STALLED_CLIENT(1),
     BAD_BRIDGE_LINK(1),
     /** A client gives up on its CONNECT and retries elsewhere. */
-    ABANDONED_CONNECT(1);
+    ABANDONED_CONNECT(1),
+    /** A link is cut just when partitions are added. */
+    CUT_DURING_GROWTH(3);
 
     final int nodesMin;
 

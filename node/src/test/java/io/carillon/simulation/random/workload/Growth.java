@@ -34,6 +34,9 @@ record Growth(RunContext run, String consumer, int base) {
             if (before.settled() > base) {
                 run.findings.reach(RareState.PARTITIONS_ADDED);
             }
+            if (before.round() > 0) {
+                run.findings.reach(RareState.PARTITIONS_WAITED_AGAIN);
+            }
             if (!next.equals(before)) {
                 run.trace.add(consumer, "grows to", next);
                 new SimOperator(node)

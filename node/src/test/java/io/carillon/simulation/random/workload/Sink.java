@@ -108,7 +108,7 @@ public final class Sink implements Workload {
             if (!enrolled && session.index() < layout.target()) {
                 return enrol(queues).thenRun(() -> enrolled = true);
             }
-            return session.index() < layout.settled()
+            return !queues.isWaiting(session)
                     ? forward(queues)
                     : CompletableFuture.completedFuture(null);
         }
@@ -129,6 +129,7 @@ public final class Sink implements Workload {
 
         private CompletableFuture<Void> forward(SinkQueues queues) {
             return queues.read(session, 0, 50, 1 << 20)
+                    .thenApply(entries -> queues.isWaiting(session) ? List.<Queued>of() : entries)
                     .thenCompose(
                             entries -> {
                                 entries.forEach(this::write);

@@ -60,6 +60,11 @@ public final class Streams implements Workload {
     }
 
     @Override
+    public void start() {
+        new StreamGrowth(run).start();
+    }
+
+    @Override
     public void finish() {
         read(clients.clean("historian")).goOnline();
     }

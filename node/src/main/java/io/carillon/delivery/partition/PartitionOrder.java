@@ -1,0 +1,331 @@
+package io.carillon.delivery.partition;
+
+import io.carillon.delivery.partition.PartitionChoice.Routed;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.Loop;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishAttempt;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.NotLeader;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.timing.ThrottledLog;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a publisher's messages in order when their key moves to an added partition. The first one
+ * for that partition is held, with all behind it, until the earlier ones are stored and the
+ * partition waits for them.
+ */
+@AnyThread
+public final class PartitionOrder {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final long POLL_MILLIS = 10;
+    private static final int RELEASED_PER_TASK = 512;
+    private static final int OVERHEAD_BYTES = 256;
+    private static final PublishOutcome FULL =
+            Reason.NOT_SENT.because("too many messages are waiting for added partitions");
+
+    /** Routes a message. Returns its outcome, or null if the receipt gets it. */
+    @FunctionalInterface
+    public interface Route {
+        @Nullable PublishOutcome run(
+                Publication publication, PartitionChoice choice, @Nullable Receipt receipt);
+    }
+
+    private record Held(
+            Publication publication,
+            SharedSelection selection,
+            @Nullable Receipt receipt,
+            Route route) {
+        int bytes() {
+            return OVERHEAD_BYTES + publication.message().bytes();
+        }
+    }
+
+    private final Partitioner partitioner;
+    private final GrowthFences fences;
+    private final Loop loop;
+    private final long bytesMax;
+    private final RejectedAttempts rejected = new RejectedAttempts();
+    private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
+    private final AtomicLong heldBytes = new AtomicLong();
+    private final ThrottledLog overflows = new ThrottledLog();
+
+    /** The publishers with held messages. On the loop. */
+    private final Deque<Publisher> waiting = new ArrayDeque<>();
+
+    /**
+     * @param bytesMax for held messages; further ones are rejected, unless they are numbered
+     */
+    public PartitionOrder(Partitioner partitioner, MetadataStore store, Loop loop, long bytesMax) {
+        this.partitioner = partitioner;
+        this.fences = new GrowthFences(store, loop);
+        this.loop = loop;
+        this.bytesMax = bytesMax;
+    }
+
+    /** Whether another node may still pin a lower count for the topic. */
+    public boolean isRepartitioning(Topic topic) {
+        for (Growable each : partitioner.grown(topic)) {
+            if (!fences.isFenced(each, each.count())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** If not, the message may bypass {@link #submit}. */
+    public boolean appliesTo(PartitionChoice choice) {
+        return !choice.ordered().isEmpty() || heldBytes.get() > 0;
+    }
+
+    /**
+     * @param now routes it if it need not wait
+     * @param later routes it otherwise, on another thread
+     */
+    public @Nullable PublishOutcome submit(
+            Publication publication,
+            SharedSelection selection,
+            PartitionChoice choice,
+            @Nullable Receipt receipt,
+            Route now,
+            Route later) {
+        while (true) {
+            Publisher publisher =
+                    publishers.computeIfAbsent(
+                            Objects.requireNonNullElse(publication.orderKey(), ""), Publisher::new);
+            synchronized (publisher) {
+                if (publisher.removed) {
+                    continue;
+                }
+                if (!publisher.held.isEmpty() || !publisher.tryBegin(choice)) {
+                    return hold(publisher, new Held(publication, selection, receipt, later));
+                }
+            }
+            return send(publisher, publication, choice, receipt, now);
+        }
+    }
+
+    private @Nullable PublishOutcome hold(Publisher publisher, Held message) {
+        if (heldBytes.get() > bytesMax && message.publication().sequence() == null) {
+            if (overflows.isDue()) {
+                LOG.warn("rejecting messages: {}; check carillonctl cluster status", FULL.cause());
+            }
+            if (message.receipt() != null) {
+                message.receipt().notSent();
+            }
+            publisher.removeIfIdle();
+            return FULL;
+        }
+        heldBytes.addAndGet(message.bytes());
+        publisher.held.add(message);
+        if (publisher.held.size() == 1) {
+            loop.offer(
+                    () -> {
+                        waiting.add(publisher);
+                        if (waiting.size() == 1) {
+                            loop.schedule(POLL_MILLIS, this::release);
+                        }
+                    });
+        }
+        return null;
+    }
+
+    private void release() {
+        int budget = RELEASED_PER_TASK;
+        for (int left = waiting.size(); left > 0 && budget > 0; left--) {
+            Publisher publisher = waiting.remove();
+            boolean more = true;
+            while (more && budget > 0 && trySendFirst(publisher)) {
+                budget--;
+                more = publisher.removeFirst();
+            }
+            if (more) {
+                waiting.add(publisher);
+            }
+        }
+        if (!waiting.isEmpty()) {
+            loop.schedule(budget == 0 ? 0 : POLL_MILLIS, this::release);
+        }
+    }
+
+    /** It stays queued meanwhile, so that a new message cannot overtake it. */
+    private boolean trySendFirst(Publisher publisher) {
+        Held first = publisher.first();
+        Receipt receipt = first.receipt();
+        if (receipt != null && !receipt.isCurrent()) {
+            receipt.done(NotLeader.NOT_LEADER);
+            return true;
+        }
+        PartitionChoice choice = partitioner.choose(first.publication(), first.selection());
+        if (!publisher.tryBegin(choice)) {
+            return false;
+        }
+        PublishOutcome outcome =
+                send(publisher, first.publication(), choice, receipt, first.route());
+        if (receipt != null && outcome != null) {
+            receipt.done(outcome);
+        }
+        return true;
+    }
+
+    private @Nullable PublishOutcome send(
+            Publisher publisher,
+            Publication publication,
+            PartitionChoice choice,
+            @Nullable Receipt receipt,
+            Route route) {
+        boolean awaited = false;
+        try {
+            PublishOutcome outcome =
+                    route.run(
+                            rejected.mark(publication, choice.ordered()),
+                            choice,
+                            receipt == null
+                                    ? null
+                                    : new InFlight(
+                                            publisher, publication, choice.ordered(), receipt));
+            awaited = receipt != null && outcome == null;
+            return outcome;
+        } finally {
+            if (!awaited) {
+                publisher.end();
+            }
+        }
+    }
+
+    /** Exists while it has messages held or in flight. */
+    private final class Publisher {
+        private final String key;
+        private final Deque<Held> held = new ArrayDeque<>(0);
+
+        /** The lowest counts in use since nothing was in flight. */
+        private final Map<Growable, Integer> lowest = HashMap.newHashMap(1);
+
+        private int inFlight;
+        private boolean removed;
+
+        Publisher(String key) {
+            this.key = key;
+        }
+
+        synchronized boolean tryBegin(PartitionChoice choice) {
+            for (Routed each : choice.ordered()) {
+                if (!fences.isFenced(each.receiver(), each.addedIndex() + 1)
+                        || each.hasMovedSince(lowest.getOrDefault(each.receiver(), each.count()))) {
+                    return false;
+                }
+            }
+            choice.ordered()
+                    .forEach(each -> lowest.merge(each.receiver(), each.count(), Math::min));
+            inFlight++;
+            return true;
+        }
+
+        synchronized void end() {
+            if (--inFlight == 0) {
+                lowest.clear();
+                removeIfIdle();
+            }
+        }
+
+        synchronized Held first() {
+            return held.element();
+        }
+
+        /** Returns whether more are held. */
+        synchronized boolean removeFirst() {
+            heldBytes.addAndGet(-held.remove().bytes());
+            removeIfIdle();
+            return !held.isEmpty();
+        }
+
+        synchronized void removeIfIdle() {
+            if (inFlight == 0 && held.isEmpty()) {
+                removed = true;
+                publishers.remove(key, this);
+            }
+        }
+    }
+
+    /** Delays a late message's acknowledgement, after which its publisher may use another node. */
+    private final class InFlight implements Receipt {
+        private final Publisher publisher;
+        private final Publication publication;
+        private final List<Routed> routes;
+        private final Receipt whole;
+
+        InFlight(Publisher publisher, Publication publication, List<Routed> routes, Receipt whole) {
+            this.publisher = publisher;
+            this.publication = publication;
+            this.routes = routes;
+            this.whole = whole;
+        }
+
+        @Override
+        public void done(PublishOutcome outcome) {
+            if (outcome.needsRetry()) {
+                reject(outcome);
+            } else if (routes.isEmpty() || fences.isInTime(routes)) {
+                finish(outcome);
+            } else {
+                fences.whenAwaited(routes, () -> finish(outcome));
+            }
+        }
+
+        /** Some receivers may have stored it. Endless retries must not keep partitions waiting. */
+        private void reject(PublishOutcome outcome) {
+            PublishAttempt attempt = publication.attempt();
+            if (attempt != null) {
+                rejected.add(publication, attempt, routes);
+            }
+            PublishSequence sequence = publication.sequence();
+            if ((sequence != null && sequence.repeat()) || fences.isInTime(routes)) {
+                finish(outcome);
+            } else {
+                fences.whenAwaited(routes, publisher::end);
+                whole.done(outcome);
+            }
+        }
+
+        private void finish(PublishOutcome outcome) {
+            publisher.end();
+            whole.done(outcome);
+        }
+
+        @Override
+        public boolean isCurrent() {
+            return whole.isCurrent();
+        }
+
+        @Override
+        public boolean failsFast() {
+            return whole.failsFast();
+        }
+
+        @Override
+        public void notSent() {
+            whole.notSent();
+        }
+
+        @Override
+        public boolean wouldOvertake() {
+            return whole.wouldOvertake();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.carillon.delivery.partition;
+
+import io.carillon.delivery.partition.PartitionChoice.Routed;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.SelectedMember.AmongPartitions;
+import io.carillon.shard.api.PartitionLayout;
+import io.carillon.shard.api.PartitionLayouts;
+import io.carillon.shard.api.PartitionLayouts.Declared;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
+import io.carillon.topic.PartitionAddress;
+import io.carillon.topic.Partitions;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Chooses a message's partitions, and the same ones for its repetition. Any thread. */
+public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
+
+    /** Adds the current counts to a selection that will be stored. */
+    public SharedSelection pin(Topic topic, SharedSelection selection) {
+        List<Growable> grown = grown(topic);
+        if (grown.isEmpty()) {
+            return selection;
+        }
+        List<SharedSelection.One> all = new ArrayList<>(selection.each());
+        for (Growable each : grown) {
+            all.add(
+                    new SharedSelection.One(
+                            new AmongPartitions(pinName(each), Math.max(1, each.count())), null));
+        }
+        return new SharedSelection(all, selection.complete());
+    }
+
+    /** The topic's receivers that route to added partitions. */
+    List<Growable> grown(Topic topic) {
+        if (layouts.declared().isEmpty() && catalog.grown().isEmpty()) {
+            return List.of();
+        }
+        List<Growable> grown = new ArrayList<>();
+        for (Declared each : layouts.declared().values()) {
+            if (each.layout().hasGrown() && each.consumer().matches(topic)) {
+                grown.add(new Growable.OfQueue(layouts, each.consumer().name()));
+            }
+        }
+        for (StreamSpec each : catalog.grown()) {
+            if (each.layout().routed() > 0 && each.matches(topic)) {
+                grown.add(new Growable.OfStream(catalog, each.id()));
+            }
+        }
+        return grown;
+    }
+
+    public PartitionChoice choose(Publication publication, SharedSelection selection) {
+        if (layouts.declared().isEmpty() && catalog.isEmpty()) {
+            return PartitionChoice.NONE;
+        }
+        Topic topic = publication.message().topic();
+        PartitionChoice choice =
+                new PartitionChoice(new ArrayList<>(0), new ArrayList<>(0), new ArrayList<>(0));
+        for (Declared each : layouts.declared().values()) {
+            if (each.consumer().matches(topic)) {
+                addQueue(choice, each, publication, selection);
+            }
+        }
+        for (StreamSpec each : catalog.matching(topic)) {
+            addStream(choice, each, topic, selection);
+        }
+        return choice;
+    }
+
+    private void addQueue(
+            PartitionChoice choice,
+            Declared queue,
+            Publication publication,
+            SharedSelection selection) {
+        Growable receiver = new Growable.OfQueue(layouts, queue.consumer().name());
+        PartitionLayout layout = queue.layout();
+        int count = 0;
+        int index = -1;
+        if (layout.hasGrown()) {
+            count = countFor(receiver, selection, layout.base(), layout.count());
+            index = Partitions.indexOf(queue.consumer().keyHash(publication), layout.base(), count);
+            choice.addresses().add(new PartitionAddress(queue.id(), index, count));
+        }
+        if (queue.consumer().keepsOrder()) {
+            choice.ordered().add(new Routed(receiver, count, index < layout.base() ? -1 : index));
+        }
+    }
+
+    private void addStream(
+            PartitionChoice choice, StreamSpec stream, Topic topic, SharedSelection selection) {
+        Growable receiver = new Growable.OfStream(catalog, stream.id());
+        if (stream.layout().routed() == 0) {
+            choice.streams().add(stream);
+            choice.ordered().add(new Routed(receiver, 0, -1));
+            return;
+        }
+        int base = stream.id().partitions();
+        StreamSpec routed =
+                stream.routedBy(countFor(receiver, selection, base, stream.layout().routedCount()));
+        int index = routed.layout().partitionOf(topic.name());
+        choice.streams().add(routed);
+        choice.ordered()
+                .add(
+                        new Routed(
+                                receiver,
+                                routed.layout().routedCount(),
+                                index < base ? -1 : index));
+    }
+
+    private static int countFor(
+            Growable receiver, SharedSelection selection, int base, int current) {
+        for (SharedSelection.One one : selection.each()) {
+            if (one.selected() instanceof AmongPartitions(String name, int count)
+                    && name.equals(pinName(receiver))) {
+                return Math.clamp(count, base, current); // it may have been created again
+            }
+        }
+        return selection.complete() ? base : current;
+    }
+
+    private static String pinName(Growable receiver) {
+        return AmongPartitions.PREFIX
+                + switch (receiver) {
+                    case Growable.OfQueue queue -> queue.name();
+                    case Growable.OfStream stream -> StreamFilter.PREFIX + stream.id().name();
+                };
+    }
+}
