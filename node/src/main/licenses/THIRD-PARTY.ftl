@@ -1,9 +1,12 @@
 <#-- The template of licenses/THIRD-PARTY.txt. A POM names neither copyright holders nor embedded code, so both are listed here. -->
 <#assign
     inJar = "Copyright notice: see its directory under jars/"
-    lz4 = "LZ4 and xxHash: BSD-2-Clause, Copyright (c) 2011-2020 Yann Collet"
+    divsufsort = "libdivsufsort, in Zstandard: MIT, Copyright (c) 2003-2008 Yuta Mori"
+    lz4 = "LZ4: BSD-2-Clause, Copyright (c) 2011-2020 Yann Collet"
     protobuf = "Protocol Buffers: BSD-3-Clause, Copyright 2008 Google Inc."
     snappy = "Snappy: BSD-3-Clause, Copyright 2011 Google Inc."
+    stdcpp = "libstdc++: linked under the GCC Runtime Library Exception, https://www.gnu.org/licenses/gcc-exception-3.1.html"
+    xxhash = "xxHash: BSD-2-Clause, Copyright (C) 2012-2023 Yann Collet"
     zstd = "Zstandard: BSD-3-Clause, Copyright (c) Meta Platforms, Inc. and affiliates"
 >
 <#-- By group. Required for any license other than Apache-2.0. -->
@@ -16,7 +19,7 @@
     "io.netty": "Copyright notices: see netty.txt",
     "io.perfmark": "Copyright 2019 Google LLC",
     "org.bouncycastle": inJar,
-    "org.codehaus.mojo": "Copyright (c) 2008-2009 Kohsuke Kawaguchi and codehaus.org",
+    "org.codehaus.mojo": "Copyright (c) 2008 Kohsuke Kawaguchi and codehaus.org",
     "org.hdrhistogram": inJar,
     "org.ow2.asm": "Copyright (c) 2000-2011 INRIA, France Telecom",
     "org.postgresql": inJar,
@@ -26,33 +29,39 @@
 <#-- By artifact. ThirdPartyNoticesIT requires an entry for each jar with native libraries. -->
 <#assign nativeCode = {
     "hazelcast": ["its own ICMP and CPU affinity helpers"],
-    "lz4-java": [lz4],
+    "lz4-java": [lz4, xxhash],
     "netty-tcnative-boringssl-static": [
         "Apache Portable Runtime: Apache-2.0, see apr.txt",
-        "BoringSSL and Tomcat Native: Apache-2.0, see its directory under jars/"
+        "BoringSSL and Tomcat Native: Apache-2.0, see its directory under jars/",
+        stdcpp
     ],
     "netty-transport-native-epoll": ["its own system call bindings"],
-    "netty-transport-native-io_uring": ["its own system call bindings"],
+    "netty-transport-native-io_uring": [
+        "its own system call bindings",
+        "io_uring.h: MIT, Copyright (C) 2019 Jens Axboe, Copyright (C) 2019 Christoph Hellwig"
+    ],
     "rocksdbjni": [
         "bzip2: bzip2-1.0.6, Copyright (C) 1996-2019 Julian R Seward",
         "LevelDB: BSD-3-Clause, Copyright (c) 2011 The LevelDB Authors",
+        divsufsort,
         lz4,
         "PerconaFT lock tree: Apache-2.0, Copyright (c) 2006, 2015 Percona and/or its affiliates",
         snappy,
+        xxhash,
         "zlib: Zlib, Copyright 1995-2026 Jean-loup Gailly and Mark Adler",
         zstd
     ],
     "snappy-java": [
         "Bitshuffle: MIT, Copyright (c) 2014 Kiyoshi Masui",
-        "libstdc++: linked under the GCC Runtime Library Exception, https://www.gnu.org/licenses/gcc-exception-3.1.html",
+        stdcpp,
         snappy
     ],
-    "zstd-jni": [zstd]
+    "zstd-jni": [divsufsort, xxhash, zstd]
 }>
 <#-- By artifact: other embedded code whose copyright notice the jar lacks. -->
 <#assign embeddedCode = {
     "guava": ["Public Suffix List: MPL-2.0, https://mozilla.org/MPL/2.0/; the source is at https://publicsuffix.org/list/"],
-    "hazelcast": ["minimal-json: MIT, Copyright (c) 2013, 2014 EclipseSource"],
+    "hazelcast": ["minimal-json: MIT, Copyright (c) 2013, 2016 EclipseSource"],
     "jsr305": [
         "JSR 305: BSD-3-Clause, Copyright (c) 2007-2009 JSR305 expert group",
         "concurrency annotations: CC-BY-2.5, https://creativecommons.org/licenses/by/2.5/, Copyright (c) 2005 Brian Goetz"
