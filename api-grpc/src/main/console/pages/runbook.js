@@ -2,7 +2,7 @@
 /** @import { View } from '../view.js' */
 
 import { address } from '../parts/format.js';
-import { section } from '../parts/layout.js';
+import { section, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
 /** @param {View} view */
@@ -16,9 +16,19 @@ export function runbook(view) {
     const wanted = `${view.param('id').toLowerCase()}\n`;
     const entry = (await response.text()).split(/^#+ /m).find((each) => each.toLowerCase().startsWith(wanted));
     const [title = 'No such entry', ...lines] = entry?.trim().split('\n') ?? [];
-    const paragraphs = lines.join('\n').split(/\n\n|\n(?=- |\d\. |\|)/);
-    content = section(title, html`${paragraphs.map((each) => html`<p>${inline(each)}</p>`)}`);
+    const paragraphs = lines.join('\n').split(/\n\n|\n(?=- |\d\. )/);
+    content = section(title, html`${paragraphs.map(block)}`);
   });
+}
+
+/** @param {string} text a paragraph, or a table of two columns */
+function block(text) {
+  if (!text.startsWith('|')) return html`<p>${inline(text)}</p>`;
+  const [head = [], , ...rows] = text.split('\n').map((line) => line.slice(2, -2).split(' | '));
+  const [key = '', value = ''] = head.map((title) => title.replaceAll('`', ''));
+  /** @type {(column: number) => (row: string[]) => unknown} */
+  const cell = (column) => (row) => inline(row[column] ?? '');
+  return table(value, rows, { [key]: cell(0), [value]: cell(1) }, '');
 }
 
 /**

@@ -125,6 +125,11 @@ test('a warning links to its runbook entry and its details', async () => {
   await tab.waitForURL(/#\/listeners$/);
 });
 
+test('a runbook entry shows its table', async () => {
+  const tab = await open('runbook?id=CarillonMessagesDropped');
+  await sees(tab.getByRole('row', { name: 'too-large' }), 'Maximum Packet Size');
+});
+
 test('a queue shows its payloads as text, JSON and hex', async () => {
   const tab = await open(pageOf(MARKUP));
   const payloads = part(tab, 'Queue').locator('pre');
