@@ -23,6 +23,7 @@ public enum Malformation {
     LENGTH_NOT_MINIMAL(MALFORMED_PACKET, "the remaining length is not minimally encoded"),
     PACKET_TOO_LARGE(ReasonCode.PACKET_TOO_LARGE, "the packet is larger than the server accepts"),
     WRONG_DIRECTION(PROTOCOL_ERROR, "the packet type is not allowed in this direction"),
+    OTHER_PROTOCOL(PROTOCOL_ERROR, "it is not MQTT"),
     NOT_CONNECT_FIRST(PROTOCOL_ERROR, "the first packet must be CONNECT"),
     SECOND_CONNECT(PROTOCOL_ERROR, "a second CONNECT on the same connection"),
 

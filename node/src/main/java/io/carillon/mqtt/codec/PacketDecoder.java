@@ -175,6 +175,9 @@ public final class PacketDecoder {
     private boolean readHeader(ByteBuffer in) throws MalformedPacket {
         int start = in.position();
         int first = in.get(start) & 0xFF;
+        if (!connected && side == Side.SERVER) {
+            OtherProtocols.reject(first, in.get(start + 1));
+        }
         int length = 0;
         int lengthBytes = 0;
         int next;

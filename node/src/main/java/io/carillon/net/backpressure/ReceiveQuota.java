@@ -47,7 +47,9 @@ public final class ReceiveQuota {
         if (announced && unfinished >= receiveMaximum) {
             throw new ProtocolViolation(
                     ReasonCode.RECEIVE_MAXIMUM_EXCEEDED,
-                    "more than " + receiveMaximum + " in-flight messages");
+                    "more than "
+                            + receiveMaximum
+                            + " in-flight messages from this client (mqtt.receiveMax)");
         }
         unfinished++;
         if (!announced && unfinished >= receiveMaximum) {

@@ -34,7 +34,8 @@ final class ConnectChecks {
         if (connect.clientId().isEmpty() && !limits.emptyClientId()) {
             // [MQTT-3.1.3-8] [MQTT3-3.1.3-9]
             throw new ProtocolViolation(
-                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "the client id is empty");
+                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
+                    "the client ID is empty (mqtt.allowEmptyClientId)");
         }
     }
 

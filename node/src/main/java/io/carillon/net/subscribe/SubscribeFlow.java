@@ -144,13 +144,13 @@ public final class SubscribeFlow {
         if (filter.levels().length > levelsMax) {
             return unsupported(
                     ReasonCode.TOPIC_FILTER_INVALID,
-                    "a filter of more than " + levelsMax + " levels (mqtt.maxTopicLevels)");
+                    "the filter has more than " + levelsMax + " levels (mqtt.maxTopicLevels)");
         }
         int bytesMax = broker.decoderLimits().topicBytesMax();
         if (!isDurable && !filter.fits(bytesMax)) { // else the session's shard decides
             return unsupported(
                     ReasonCode.TOPIC_FILTER_INVALID,
-                    "a filter of more than " + bytesMax + " bytes (mqtt.maxTopicBytes)");
+                    "the filter has more than " + bytesMax + " bytes (mqtt.maxTopicBytes)");
         }
         SubscriptionOptions options = request.options();
         if (filter.isShared() && options.noLocal()) {

@@ -211,7 +211,7 @@ public final class Attachments {
         request.channel()
                 .refused(
                         ReasonCode.QUOTA_EXCEEDED,
-                        "durable sessions have reached their size limit (" + limit + ")");
+                        "persistent sessions have reached their size limit (" + limit + ")");
         return true;
     }
 

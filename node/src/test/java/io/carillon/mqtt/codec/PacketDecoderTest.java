@@ -24,6 +24,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a decoder does over the life of a connection. */
@@ -54,6 +55,13 @@ class PacketDecoderTest {
         assertEquals(Malformation.NOT_CONNECT_FIRST, refusal("C0 ()"));
         assertEquals(Malformation.NOT_CONNECT_FIRST, refusal("30 ( s'a' )"));
         assertNull(decoder.version());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16 03, TLS", "47 45, WebSocket", "50 52, PROXY", "0D 0A, PROXY"})
+    void aClientOnTheWrongListenerIsRecognized(String start, String protocol) {
+        String cause = assertThrows(MalformedPacket.class, () -> decode(start)).toString();
+        assertTrue(cause.contains(protocol), cause);
     }
 
     /** [MQTT-3.1.0-2] [MQTT3-3.1.0-2] */

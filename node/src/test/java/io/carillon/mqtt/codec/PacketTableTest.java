@@ -135,6 +135,7 @@ class PacketTableTest {
         PacketTable.malformed().forEach(c -> missing.remove(c.malformation()));
         assertEquals(
                 EnumSet.of(
+                        Malformation.OTHER_PROTOCOL,
                         Malformation.NOT_CONNECT_FIRST,
                         Malformation.SECOND_CONNECT,
                         Malformation.ALIASES_TOO_LONG),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,25 @@ final class HandshakeErrorsTest {
         "-tls1_2 -maxfraglen 4096, sent no certificate"
     })
     void theCauseIsLogged(String options, String cause) throws Exception {
+        assertLogged("mqtts", options, "", cause);
+    }
+
+    @Test
+    void aFailedDtlsHandshakeIsLogged() throws Exception {
+        assertLogged(
+                "mqttsns", "-dtls1_2 -verify_return_error", "", "does not trust the server's CA");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MQTT, check that the client uses WebSocket", "GET / HTTP/1.1, is at /mqtt"})
+    void aFailedWebSocketHandshakeIsLogged(String line, String cause) throws Exception {
+        assertLogged(
+                "wss", "-tls1_3", line + "\r\nHost: a\r\nSec-WebSocket-Version: 13\r\n\r\n", cause);
+    }
+
+    /** A client without input fails for its missing certificate at the latest. */
+    private void assertLogged(String type, String options, String input, String cause)
+            throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
         AppenderBase<ILoggingEvent> appender =
                 new AppenderBase<>() {
@@ -52,8 +72,9 @@ final class HandshakeErrorsTest {
                         new TestPki(folder)
                                 .listener(
                                         "a",
-                                        "mqtts",
-                                        "listeners.a.tls.clientAuth=required",
+                                        type,
+                                        "listeners.a.tls.clientAuth="
+                                                + (input.isEmpty() ? "required" : "optional"),
                                         "listeners.a.tls.clientCa=" + folder.resolve("ca.pem")))) {
             String command =
                     "openssl s_client -quiet -connect 127.0.0.1:"
@@ -63,6 +84,9 @@ final class HandshakeErrorsTest {
             Process client =
                     new ProcessBuilder(command.split(" ")).directory(folder.toFile()).start();
             try {
+                if (!input.isEmpty()) {
+                    client.outputWriter().append(input).flush();
+                }
                 await().untilAsserted(
                                 () ->
                                         assertTrue(

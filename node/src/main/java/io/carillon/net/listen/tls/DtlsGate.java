@@ -4,6 +4,7 @@ import io.carillon.certificate.TlsMaterial;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.connection.PacketSizeLimit;
+import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.limit.AddressRate;
 import io.carillon.pem.CertificateChain;
@@ -121,6 +122,13 @@ public final class DtlsGate extends ChannelDuplexHandler {
             counts.tlsFailures().increment();
             if (session != null && hello == null) {
                 // Who has a session is there: that cannot be said of who sends a hello.
+                if (!session.isConfirmed()) {
+                    LOG.info(
+                            "listener {} refused {}: the DTLS handshake failed: {}",
+                            listener,
+                            ClientAddress.text(client),
+                            HandshakeErrors.explain(String.valueOf(e.getMessage())));
+                }
                 end(context, client, session, String.valueOf(e.getMessage()));
             }
         } finally {

@@ -10,6 +10,7 @@ import static io.netty.handler.codec.http.HttpHeaderNames.UPGRADE;
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ForwardedRequest;
 import io.carillon.net.listen.channel.WebOrigin;
 import io.netty.buffer.Unpooled;
@@ -33,6 +34,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the one HTTP request of a WebSocket listener: opens the WebSocket, or answers what is wrong
@@ -40,6 +43,7 @@ import java.util.concurrent.atomic.LongAdder;
  */
 @OnEventLoop
 public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
     private static final String VERSION = "13";
 
     /** The standard's name, and the one that clients of MQTT 3.1 ask for. */
@@ -57,20 +61,30 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            refuse(context, malformed(request.decoderResult().cause()), "the request is malformed");
+            refuse(
+                    context,
+                    request,
+                    malformed(request.decoderResult().cause()),
+                    "the request is malformed or too large; check that the client uses WebSocket, and TLS only with a wss listener");
         } else if (!paths.contains(ListenerConfig.ANY_PATH)
                 && !paths.contains(pathOf(request.uri()))) {
             refuse(
                     context,
+                    request,
                     HttpResponseStatus.NOT_FOUND,
                     "not found; MQTT over WebSocket is at " + String.join(", ", paths));
         } else if (!isUpgrade(request)) {
             refuse(
                     context,
+                    request,
                     HttpResponseStatus.UPGRADE_REQUIRED,
                     "this is MQTT over WebSocket; connect with a WebSocket client of version 13");
         } else if (!request.headers().contains(SEC_WEBSOCKET_KEY)) {
-            refuse(context, HttpResponseStatus.BAD_REQUEST, "Sec-WebSocket-Key is missing");
+            refuse(
+                    context,
+                    request,
+                    HttpResponseStatus.BAD_REQUEST,
+                    "Sec-WebSocket-Key is missing");
         } else {
             List<String> offered = offered(request);
             SUB_PROTOCOLS.stream()
@@ -78,7 +92,7 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
                     .findFirst()
                     .ifPresentOrElse(
                             chosen -> open(context, request, chosen),
-                            () -> refuseProtocol(context));
+                            () -> refuseProtocol(context, request));
         }
     }
 
@@ -88,9 +102,10 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
     }
 
     /** Offering {@code mqtt} is a must for clients [MQTT-6.0.0-3] [MQTT3-6.0.0-3]. */
-    private void refuseProtocol(ChannelHandlerContext context) {
+    private void refuseProtocol(ChannelHandlerContext context, FullHttpRequest request) {
         refuse(
                 context,
+                request,
                 HttpResponseStatus.BAD_REQUEST,
                 "the WebSocket sub-protocol mqtt is missing; offer it in Sec-WebSocket-Protocol");
     }
@@ -122,8 +137,20 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
         }
     }
 
-    private void refuse(ChannelHandlerContext context, HttpResponseStatus status, String text) {
+    private void refuse(
+            ChannelHandlerContext context,
+            FullHttpRequest request,
+            HttpResponseStatus status,
+            String text) {
         refusals.increment();
+        // Other requests are mostly a load balancer's health checks.
+        if (request.decoderResult().isFailure()
+                || request.headers().contains(SEC_WEBSOCKET_VERSION)) {
+            LOG.info(
+                    "the WebSocket handshake with {} failed: {}",
+                    ClientAddress.text(context.channel()),
+                    text);
+        }
         FullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
