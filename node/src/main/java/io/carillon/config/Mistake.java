@@ -11,6 +11,7 @@ import io.carillon.config.sink.TargetConfig;
 import io.carillon.config.sink.Template;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.text.InvisibleCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -76,6 +77,12 @@ public record Mistake(String message, boolean certain) {
                                             .map(each -> '"' + each + '"')
                                             .collect(Collectors.joining(", "))),
                     repeats || wildcards);
+        }
+        if (!InvisibleCharacters.reveal(filter).equals(filter)) {
+            return new Mistake(
+                    Types.quote(filter)
+                            + " has an invisible character, which a topic must have too; remove it",
+                    false);
         }
         if (filter.contains("*") || filter.contains("${") || filter.endsWith("/>")) {
             return new Mistake(

@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,14 +63,20 @@ public final class AclFile implements Authorizer {
     }
 
     private void logMistakes() {
-        rules.describe()
+        mistakes().limit(20).forEach(line -> LOG.warn("{}", line));
+    }
+
+    Stream<String> mistakes() {
+        return rules.describe()
                 .flatMap(
                         rule ->
-                                FilterMistakes.findPlaceholder(rule)
-                                        .map(mistake -> rule + ": " + mistake)
-                                        .stream())
-                .limit(20)
-                .forEach(line -> LOG.warn("{}", line));
+                                FilterMistakes.findInRule(rule)
+                                        .map(
+                                                mistake ->
+                                                        InvisibleCharacters.reveal(rule)
+                                                                + ": "
+                                                                + mistake)
+                                        .stream());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.text.InvisibleCharacters;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,8 +23,15 @@ public final class FilterMistakes {
         return findPlaceholder(filter).or(() -> Optional.ofNullable(other(filter)));
     }
 
-    /** An unknown placeholder in a filter, or in the text of a rule. */
-    static Optional<String> findPlaceholder(String text) {
+    /** The same for the whole text of a file's rule, where spaces and commas are normal. */
+    static Optional<String> findInRule(String rule) {
+        return InvisibleCharacters.reveal(rule).equals(rule)
+                ? findPlaceholder(rule)
+                : Optional.of(
+                        "it has an invisible character, so it probably never matches; remove that");
+    }
+
+    private static Optional<String> findPlaceholder(String text) {
         return Stream.concat(
                         SPELLED_OUT.matcher(text).results(),
                         PLACEHOLDER

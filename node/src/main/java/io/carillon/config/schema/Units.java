@@ -3,9 +3,11 @@ package io.carillon.config.schema;
 import static io.carillon.config.schema.Types.quote;
 
 import io.carillon.text.ByteSize;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +15,10 @@ import java.util.stream.Stream;
 /** Values with a unit: sizes in bytes, durations in milliseconds or seconds. */
 public final class Units {
     private static final Pattern WITH_UNIT = Pattern.compile("(\\d{1,18}) ?([A-Za-z]*)");
+    private static final Pattern TIME_PART =
+            Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?(ms|[smhd])");
+    private static final Pattern TIME_PARTS =
+            Pattern.compile(TIME_PART + "(?: ?" + TIME_PART + "){0,4}");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,3}(_?\\d{1,3}){0,5}");
 
     /** Largest first, so that the canonical form is the shortest. */
@@ -40,9 +46,10 @@ public final class Units {
         return new Size(new Quantity(BYTES, ByteSize.FORM, min, max));
     }
 
-    /** A duration in milliseconds: digits with ms, s, m, h or d, or {@code 0}. */
+    /** A duration in milliseconds: numbers with ms, s, m, h or d, or {@code 0}. */
     public static ValueType<Long> millis(String min, String max) {
-        return new Quantity(MILLIS, "a duration such as 500ms, 10s, 5m, 1h or 7d", min, max);
+        return new Millis(
+                new Quantity(MILLIS, "a duration such as 500ms, 10s, 5m, 1h or 7d", min, max));
     }
 
     /** A whole number. */
@@ -170,6 +177,50 @@ public final class Units {
         @Override
         public List<String> takes() {
             return binary.takes();
+        }
+    }
+
+    /** Also reads fractions and sums, such as 1.5s and 1h30m, and writes one whole unit. */
+    private record Millis(Quantity whole) implements ValueType<Long> {
+        @Override
+        public Long parse(String text) throws InvalidValue {
+            if (!TIME_PARTS.matcher(text).matches()) {
+                return whole.parse(text);
+            }
+            BigDecimal millis =
+                    TIME_PART
+                            .matcher(text)
+                            .results()
+                            .map(Millis::read)
+                            .reduce(BigDecimal.ZERO, BigDecimal::add);
+            if (millis.stripTrailingZeros().scale() > 0) {
+                throw new InvalidValue(quote(text) + " is not a whole number of milliseconds");
+            }
+            return whole.inRange(text, millis.longValue());
+        }
+
+        private static BigDecimal read(MatchResult part) {
+            return new BigDecimal(part.group(1))
+                    .multiply(BigDecimal.valueOf(MILLIS.getOrDefault(part.group(2), 1L)));
+        }
+
+        @Override
+        public String format(Long value) {
+            return whole.format(value);
+        }
+
+        @Override
+        public String portable(String text) {
+            try {
+                return WITH_UNIT.matcher(text).matches() ? text : format(parse(text));
+            } catch (InvalidValue _) {
+                return text; // validation reports it as it was written
+            }
+        }
+
+        @Override
+        public List<String> takes() {
+            return whole.takes();
         }
     }
 

@@ -120,6 +120,10 @@ final class GitOpsTest {
         }
         apply(2, "line 1: .*U.200B zero width space", "users\u200B: {}");
         apply(0, "1 change applied", "users: {a: {description: 10\u00A0kV}}");
+        apply(
+                0,
+                "a/b<U.00A0 no-break space>. has an invisible",
+                "streams: {s: {filter: a/b\u00A0}}");
         ctl.expect(2, "user<U.00A0 no-break space>list", "user\u00A0list");
     }
 
@@ -142,6 +146,16 @@ final class GitOpsTest {
             ctl.expect("maxBytes: '?" + size.getValue(), "export");
         }
         apply(2, "'0.5kB' is not from 1KiB", "streams: {s: {filter: a, maxBytes: 0.5kB}}");
+    }
+
+    @Test
+    void durationsAreStoredInASpellingThatEarlierReleasesRead() throws IOException {
+        for (var age : Map.of("1h30m", "90m", "1.5d", "36h", "48h", "48h").entrySet()) {
+            String manifest = "streams: {s: {filter: a, maxAge: " + age.getKey() + "}}";
+            apply(0, "1 change applied", manifest);
+            apply(0, "No changes", manifest);
+            ctl.expect("maxAge: '?" + age.getValue(), "export");
+        }
     }
 
     @Test

@@ -33,6 +33,17 @@ final class AclFileTest {
         return file.mayPublish(ANN, Topic.of(topic), QoS.AT_MOST_ONCE, false);
     }
 
+    @ParameterizedTest
+    @CsvSource({"acl, topic deny %s", "acl.yaml, 'rules: [{deny: all, topics: %s}]'"})
+    void aRuleWithAnInvisibleCharacterIsReported(String name, String rule) throws Exception {
+        Path path = Files.writeString(folder.resolve(name), rule.formatted("hall 7/keys"));
+        assertEquals(0, AclFile.open(path).mistakes().count());
+
+        Files.writeString(path, rule.formatted("a/\u00A0keys"));
+        String mistake = AclFile.open(path).mistakes().findFirst().orElseThrow();
+        assertTrue(mistake.contains("a/<U+00A0 no-break space>keys"), mistake);
+    }
+
     @Test
     void goodRulesReplaceTheOldOnesAndBadOnesDoNot() throws Exception {
         Path path = Files.writeString(folder.resolve("acl"), "user ann\ntopic write a\n");
