@@ -9,6 +9,7 @@ import io.carillon.config.schema.Section;
 import io.carillon.generated.GeneratedFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,22 +35,28 @@ final class ReferenceFileTest {
                         # Configuration reference
 
                         [Configuration](configuration.md) explains how to set these keys. `NAME` is a name of your choice.
-                        Durations take `ms`, `s`, `m`, `h` or `d`. Sizes are bytes, powers of 1,024 (`64KiB`, `1.5GiB`, `10Gi`) or powers of 1,000 (`500kB`, `10GB`, `1T`).
+                        Durations take `ms`, `s`, `m`, `h` or `d` (`1.5s`, `1h30m`). Sizes are bytes, powers of 1,024 (`64KiB`, `1.5GiB`, `10Gi`) or powers of 1,000 (`500kB`, `10GB`, `1T`).
                         """);
+        Map<String, String> pathByComment = new HashMap<>();
         for (Section section : CarillonConfig.KEYS.sections()) {
             page.append("\n## %s\n%s\n".formatted(section.name(), section.comment()));
             // Its table would repeat that of auth.jwt.
             if (!section.name().equals("issuers")) {
                 page.append("\n| Key | Default | Description |\n|---|---|---|\n");
-                section.keys().forEach(key -> page.append(row(key)));
+                section.keys().forEach(key -> page.append(row(key, pathByComment)));
             }
         }
         GeneratedFile.of(getClass(), "node/docs/configuration-reference.md")
                 .assertText(page.toString());
     }
 
-    private static String row(Key<?> key) {
-        String help = key.comment().replaceAll("[|*$<]", "\\\\$0");
+    /** A long description that an earlier key has is only referred to. */
+    private static String row(Key<?> key, Map<String, String> pathByComment) {
+        String earlier = pathByComment.putIfAbsent(key.comment(), key.path("NAME"));
+        String help =
+                earlier != null && key.comment().length() > 50
+                        ? "Like `" + earlier + "`"
+                        : key.comment().replaceAll("[|*$<]", "\\\\$0");
         boolean obvious =
                 key.example().matches("secret|[\\w-]+(\\.pem|\\.key|-secret|-password|-header)");
         return key.standard() == null

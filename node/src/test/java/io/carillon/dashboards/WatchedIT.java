@@ -251,7 +251,7 @@ final class WatchedIT {
             assertTrue(
                     !name.startsWith("carillon_")
                             || page.contains("| `" + name + "` |")
-                            || page.contains("| `" + family + "` | histogram |"),
+                            || page.contains("| `" + family + "` (histogram) |"),
                     name + " is not in docs/metrics.md");
         }
     }

@@ -48,7 +48,7 @@ final class MetricsPage {
             # Metrics
 
             Each node serves these metrics at [`/metrics`](monitoring.md), with the label `node`. Their cardinality does not grow with the fleet.
-            Counters reset when the node restarts. Histograms have `_bucket`, `_sum` and `_count` series. A metric without a
+            Names that end in `_total` are counters, which reset when the node restarts. The others are gauges, or histograms with `_bucket`, `_sum` and `_count` series. A metric without a
             unit in its name is a count, or a flag that is 1 or 0. `MetricsPageTest` generates this page.
             """;
 
@@ -124,15 +124,15 @@ final class MetricsPage {
     private static String section(String title, Stream<Family> families) {
         return "\n## "
                 + title
-                + "\n\n| name | type | labels | meaning |\n|---|---|---|---|\n"
+                + "\n\n| name | labels | meaning |\n|---|---|---|\n"
                 + families.map(MetricsPage::row).collect(joining());
     }
 
     private static String row(Family family) {
-        return "| `%s` | %s | %s | %s |\n"
+        return "| `%s`%s | %s | %s |\n"
                 .formatted(
                         family.name(),
-                        family.type(),
+                        family.type().equals("histogram") ? " (histogram)" : "",
                         family.labels().stream().map("`%s`"::formatted).collect(joining(", ")),
                         family.help().replace("|", "\\|"));
     }
