@@ -3,7 +3,6 @@ package io.carillon.net.connect;
 import io.carillon.admission.Denial;
 import io.carillon.admission.Principals;
 import io.carillon.admission.PublishEntry;
-import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.AuthResult.Accepted;
 import io.carillon.auth.AuthResult.Challenge;
@@ -11,8 +10,6 @@ import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.source.ClientDecisions;
-import io.carillon.auth.source.Inquiry;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.Auth;
@@ -34,22 +31,17 @@ import io.carillon.net.connection.DenialHistory.Attempt;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Stage;
-import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.listen.channel.HandshakeEvent;
 import io.carillon.net.listen.channel.TransferAllowance;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.Timeouts;
-import io.carillon.net.publish.PublishTarget;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.stream.StreamCatalog;
-import java.time.Instant;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -265,22 +257,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         accepted = verdict;
         Connect asked = agreed.connect();
         Identity identity = verdict.identity();
-        // The timer of an open connection would leave it a moment to publish.
-        if (hasPassed(identity.grant().expiry())
-                || hasPassed(ClientCertificate.end(connection.channel()))) {
-            connection.close(ReasonCode.NOT_AUTHORIZED, "the client's credentials have expired");
-            return;
-        }
-        AccessDecision permission = broker.access().whyConnect(identity);
-        if (!permission.allowed()) {
-            connection.close(
-                    ReasonCode.NOT_AUTHORIZED,
-                    "the ACL denies the connection" + permission.inBrackets());
-            return;
-        }
-        if (broker.features().shards().workQueues().usesClientId(agreed.clientId())) {
-            connection.close(
-                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "a work queue uses this client ID");
+        ConnectAuthorization authorization = new ConnectAuthorization(connection, broker, identity);
+        if (!authorization.admits(agreed.clientId())) {
             return;
         }
         Will will = asked.will();
@@ -295,32 +273,13 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                         will.qos(),
                                         will.retain());
         if (will != null && Denial.PENDING.equals(denial)) {
-            authorizeWill(agreed, verdict, will);
+            authorization.authorizeWill(will, () -> attach(agreed, verdict));
             return;
         }
         if (will != null && denial != null) {
-            if (denial.reasonCode() != ReasonCode.NOT_AUTHORIZED) {
-                connection.close(denial.reasonCode(), "will: " + denial.cause());
+            if (!authorization.admitsWithoutWill(agreed.clientId(), will, denial)) {
                 return;
             }
-            if (!connection.listener().compatibility().dropDeniedWill()) {
-                connection.close(
-                        ReasonCode.NOT_AUTHORIZED,
-                        "the will may not be published to " + will.message().topic());
-                return;
-            }
-            LOG.info(
-                    "dropping the will of client {}: it may not publish to {}",
-                    agreed.clientId(),
-                    will.message().topic());
-            connection.denied(
-                    new Attempt(
-                            Action.WILL,
-                            agreed.clientId(),
-                            identity.userName(),
-                            will.message().topic().name()),
-                    null,
-                    denial::cause);
             will = null;
         }
         String user = identity.userName();
@@ -356,60 +315,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                         : null));
     }
 
-    private void authorizeWill(NegotiatedOptions agreed, Accepted verdict, Will will) {
-        ClientDecisions decisions = Objects.requireNonNull(ClientDecisions.of(verdict.identity()));
-        PublishTarget target = new PublishTarget(will.message().topic(), will.qos(), will.retain());
-        CompletableFuture<Inquiry> answers =
-                decisions.inquire(verdict.identity(), who -> target.decide(broker.access(), who));
-        afterAuthorization(
-                answers,
-                () -> {
-                    if (!connection.isClosed()) {
-                        decisions.pin(answers.join());
-                        attach(agreed, verdict);
-                        decisions.pin(null);
-                    }
-                });
-    }
-
-    /**
-     * Returns false if no external source has to decide on the session's subscriptions; otherwise
-     * runs {@code next} later.
-     */
+    /** See {@link ConnectAuthorization#authorizeSubscriptions}. */
     boolean authorizeSubscriptions(Attached attached, Runnable next) {
-        Identity identity = Objects.requireNonNull(accepted).identity();
-        ClientDecisions decisions = ClientDecisions.of(identity);
-        if (decisions == null) {
-            return false;
-        }
-        CompletableFuture<?> answers =
-                new SubscriptionChecks(connection, broker, identity, decisions).resume(attached);
-        if (answers.state() == Future.State.SUCCESS) {
-            return false;
-        }
-        afterAuthorization(answers, next);
-        return true;
-    }
-
-    private void afterAuthorization(CompletableFuture<?> answers, Runnable next) {
-        var _ =
-                answers.whenComplete(
-                        (_, failure) ->
-                                connection
-                                        .deliveryLoop()
-                                        .post(
-                                                () -> {
-                                                    if (failure != null) {
-                                                        connection.close(
-                                                                ReasonCode.SERVER_UNAVAILABLE,
-                                                                "an authorization source is unavailable");
-                                                    }
-                                                    next.run();
-                                                }));
-    }
-
-    private boolean hasPassed(@Nullable Instant expiry) {
-        return expiry != null && !broker.clock().instant().isBefore(expiry);
+        return new ConnectAuthorization(
+                        connection, broker, Objects.requireNonNull(accepted).identity())
+                .authorizeSubscriptions(attached, next);
     }
 
     /** The shard says that the client is in. */
