@@ -27,6 +27,7 @@ class StreamFilterFuzzTest {
                         "s@-1h30m/a/+",
                         "s@0/a@b",
                         "s//",
+                        "s@p.1f.z.-1/a",
                         "s/$share/g/a")
                 .map(text -> Arguments.of((Object) text.getBytes(UTF_8)));
     }

@@ -55,6 +55,14 @@ final class LineProtocolFuzzTest {
                                 Message.of(Topic.of("a"), data),
                                 0),
                         5);
+        try {
+            String line =
+                    new LineTemplate(Template.of("m,t=a${payload} v=\"${payload}\" 5000227"))
+                            .fill(message);
+            assertTrue(POINT.matcher(line).matches(), line);
+        } catch (RecordRefused e) {
+            assertEquals(message, e.culprit());
+        }
         for (String tag : List.of("${topic}", "${payload}")) {
             InfluxConfig config =
                     new InfluxConfig(

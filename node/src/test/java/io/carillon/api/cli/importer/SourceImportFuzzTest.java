@@ -1,0 +1,67 @@
+package io.carillon.api.cli.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.gson.JsonPrimitive;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.importer.emqx.EmqxImport;
+import io.carillon.api.cli.importer.mosquitto.MosquittoImport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any path or query of another broker's auth source is imported, or rejected with a cause. */
+final class SourceImportFuzzTest {
+    @TempDir static Path folder;
+
+    static Stream<byte[]> inputs() {
+        return Stream.of("/acl?u=${username}&t=%t", "SELECT h FROM u WHERE n = $1 AND a = $2", "${")
+                .map(each -> each.getBytes(UTF_8));
+    }
+
+    @MethodSource("inputs")
+    @FuzzTest
+    void anyValue(byte[] data) throws IOException {
+        String value = new String(data, UTF_8).replaceAll("\\R", " ");
+        Path emqx =
+                Files.writeString(
+                        folder.resolve("emqx.conf"),
+"""
+authorization.sources = [
+  {type = http, method = get, url = "http://a.invalid/"%1$s, body {t = %1$s}, request_timeout = %1$s},
+  {type = postgresql, server = "db.invalid", database = d, username = u, query = %1$s}]
+"""
+                                .formatted(new JsonPrimitive(value)));
+        Files.writeString(
+                folder.resolve("mosquitto.conf"),
+"""
+listener 1883
+auth_plugin go-auth.so
+auth_opt_backends http, postgres
+auth_opt_http_host a.invalid
+auth_opt_http_getuser_uri /%1$s
+auth_opt_pg_host db.invalid
+auth_opt_pg_userquery %1$s
+auth_opt_pg_aclquery %1$s
+"""
+                        .formatted(value));
+        try {
+            assertNotNull(EmqxImport.read(emqx, Set.of()));
+        } catch (Problem e) {
+            assertFalse(e.getMessage().isBlank());
+        }
+        try {
+            assertNotNull(MosquittoImport.read(folder, List.of(), Set.of(), ""));
+        } catch (Problem e) {
+            assertFalse(e.getMessage().isBlank());
+        }
+    }
+}
