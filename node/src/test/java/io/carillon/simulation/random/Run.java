@@ -259,7 +259,11 @@ final class Run {
                 run.await(() -> new SimOperator(run.anyReadyNode()).deleteSession(client.id));
             }
         }
-        eventually(RECOVERY_MILLIS, baseline::check);
+        eventually(
+                RECOVERY_MILLIS,
+                findings ->
+                        baseline.check(
+                                workloads.stream().map(Workload::queues).toList(), findings));
         run.findings.reach(RareState.BASELINE_REACHED);
     }
 

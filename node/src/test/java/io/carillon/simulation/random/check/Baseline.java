@@ -2,16 +2,19 @@ package io.carillon.simulation.random.check;
 
 import io.carillon.metrics.Metric;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.DurableSession;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
-import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -22,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows, timers and memory of idle nodes, to which they must return once all is deleted. */
@@ -67,6 +69,9 @@ public final class Baseline {
     private static final Set<Class<?>> PER_CLIENT =
             Set.of(ClientConnection.class, DurableSession.class);
 
+    /** The partitions of a work queue, sink or bridge, and the filters of each. */
+    public record Queues(int partitions, int filters) {}
+
     private final RunContext run;
     private final Map<String, Long> before;
     private final long timers;
@@ -77,36 +82,26 @@ public final class Baseline {
         timers = run.nodes.stream().mapToLong(SimNode::pendingTimers).max().orElseThrow();
     }
 
-    public void check(Findings findings) {
-        // Each of these keeps a session for its messages and one for its dead letters.
-        long queues =
-                2
-                        * Stream.of(
-                                        Feature.WORK_QUEUE,
-                                        Feature.SINK,
-                                        Feature.BRIDGE,
-                                        Feature.FILTERING_ACL)
-                                .filter(run.plan::has)
-                                .mapToLong(
-                                        each ->
-                                                run.plan.has(Feature.PARTITIONS)
-                                                                && (each == Feature.WORK_QUEUE
-                                                                        || each == Feature.SINK)
-                                                        ? Plan.PARTITIONS_MAX
-                                                        : 1)
-                                .sum();
+    public void check(List<Queues> remaining, Findings findings) {
+        long partitions = remaining.stream().mapToLong(Queues::partitions).sum();
+        long subscriptions =
+                remaining.stream()
+                        .mapToLong(each -> (long) each.partitions() * each.filters())
+                        .sum();
+        long queues = partitions + Math.min(partitions, deadLetterQueues());
+        // A bridge also keeps a local connection.
+        long instances = queues + (run.plan.has(Feature.BRIDGE) ? 1 : 0);
         measure()
                 .forEach(
                         (what, now) -> {
                             long allowance =
                                     switch (what) {
-                                        case "SESSIONS", "sessions rows", "queue-states rows" ->
-                                                queues;
-                                        // Each has up to three filters.
-                                        case "SUBSCRIPTIONS", "subscriptions rows" -> 3 * queues;
+                                        case "sessions rows", "queue-states rows" -> queues;
+                                        case "SUBSCRIPTIONS", "subscriptions rows" -> subscriptions;
                                         // A session keeps the number of its last QoS 2 message.
                                         case "inbound rows" -> run.plan.has(Feature.BRIDGE) ? 1 : 0;
-                                        case "SESSIONS_BYTES" -> queues * 2_000;
+                                        case "SESSIONS_BYTES" ->
+                                                queues * 2_000 + subscriptions * 500;
                                         default -> 0;
                                     };
                             if (now < 0
@@ -123,7 +118,7 @@ public final class Baseline {
         for (SimNode node : run.nodes) {
             if (!findings.hasFailed()) {
                 List<HeapCensus.Found> left = HeapCensus.instancesOf(PER_CLIENT, node.clients());
-                if (left.size() > queues) {
+                if (left.size() > instances) {
                     findings.report(
                             Check.BASELINE,
                             node,
@@ -144,6 +139,24 @@ public final class Baseline {
                         node.pendingTimers());
             }
         }
+    }
+
+    /** A partition gets one with its first dead letter. */
+    private long deadLetterQueues() {
+        Set<String> ids = new HashSet<>();
+        for (SimNode node : run.nodes) {
+            try (Cursor cursor =
+                    node.core().store().cursor(Spaces.SESSIONS, new byte[] {0}, new byte[] {-1})) {
+                for (boolean more = cursor.seek(new byte[] {0}); more; more = cursor.next()) {
+                    SessionRow row =
+                            Rows.decodeSession(Keys.numberOf(cursor.key()), cursor.value());
+                    if (QueueKind.of(row) == QueueKind.DEAD_LETTERS) {
+                        ids.add(row.clientId());
+                    }
+                }
+            }
+        }
+        return ids.size();
     }
 
     private Map<String, Long> measure() {

@@ -2,6 +2,7 @@ package io.carillon.simulation.random.workload;
 
 import io.carillon.bridge.BridgeState;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
@@ -93,6 +94,11 @@ public final class Bridged implements Workload {
         if (run.injected.containsKey(Fault.BAD_BRIDGE_LINK)) {
             link.cut(0);
         }
+    }
+
+    @Override
+    public Baseline.Queues queues() {
+        return new Baseline.Queues(1, 1);
     }
 
     @Override

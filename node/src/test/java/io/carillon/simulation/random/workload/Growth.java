@@ -54,6 +54,10 @@ record Growth(RunContext run, String consumer, int base) {
         return shards.features().layouts().of(consumer, base);
     }
 
+    int partitions() {
+        return layout(run.anyReadyNode().core().shards()).target();
+    }
+
     int partitionsMax() {
         return run.plan.has(Feature.PARTITIONS) ? Plan.PARTITIONS_MAX : base;
     }

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.Shards;
+import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
@@ -244,6 +245,11 @@ public final class Jobs implements Workload {
                     deliveriesMax,
                     "times");
         }
+    }
+
+    @Override
+    public Baseline.Queues queues() {
+        return new Baseline.Queues(growth.partitions(), source.filters().each().size());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
 import io.carillon.simulation.random.history.Delivery;
@@ -163,6 +164,11 @@ public final class Sink implements Workload {
             growth.start();
         }
         run.repeat(10_000, () -> downUntil = run.now() + run.world.upTo(8_000));
+    }
+
+    @Override
+    public Baseline.Queues queues() {
+        return new Baseline.Queues(growth.partitions(), source.filters().each().size());
     }
 
     @Override

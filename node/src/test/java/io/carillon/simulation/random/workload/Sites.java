@@ -2,6 +2,7 @@ package io.carillon.simulation.random.workload;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.client.Client;
@@ -104,6 +105,11 @@ public final class Sites implements Workload {
     @Override
     public void finish() {
         run.await(this::grant);
+    }
+
+    @Override
+    public Baseline.Queues queues() {
+        return new Baseline.Queues(1, 1);
     }
 
     @Override

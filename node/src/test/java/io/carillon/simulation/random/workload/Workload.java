@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.workload;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.plan.Plan;
 
@@ -20,6 +21,11 @@ public interface Workload {
 
     /** Deletes what it has stored, other than sessions. */
     default void cleanUp() {}
+
+    /** The internal queues that outlast {@link #cleanUp}. */
+    default Baseline.Queues queues() {
+        return new Baseline.Queues(0, 0);
+    }
 
     /** All receivers share the topics below {@code data}, so that their mechanisms meet. */
     static String drawFilter(Plan plan, String receiver) {
