@@ -93,6 +93,7 @@ final class DeterminismRule {
                     "cluster.link.grpc",
                     "cluster.messaging.HostResolver",
                     "cluster.membership.ClusterMember",
+                    "cluster.membership.ForgottenMaster",
                     "cluster.membership.HazelcastClock",
                     "cluster.membership.HazelcastPart",
                     "cluster.membership.JoinInterceptor",
