@@ -16,8 +16,8 @@ final class DeletedStreamFuzzTest {
 
     static Stream<byte[]> inputs() {
         return Stream.of(
-                new DeletedStream(StreamPosition.parse("p.1f.z.-1"), RecentTopics.NONE).encode(),
-                "\5p.1.9\1\2\7\1\1a\3\6".getBytes(UTF_8));
+                new DeletedStream(StreamPosition.parse("p.1f.z.-1"), RecentTopics.NONE, 1).encode(),
+                "\5p.1.9\1\2\7\1\1a\3\6\1".getBytes(UTF_8));
     }
 
     @MethodSource("inputs")
