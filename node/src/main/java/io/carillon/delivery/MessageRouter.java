@@ -1,5 +1,6 @@
 package io.carillon.delivery;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -29,9 +30,9 @@ public interface MessageRouter {
         return CompletableFuture.completedFuture(!match.isEmpty());
     }
 
-    /** True while too many messages wait to be routed: publishers should pause. */
-    default boolean congested() {
-        return false;
+    /** Why publishers must pause while too many messages wait to be routed; else null. */
+    default @Nullable Cause congestion() {
+        return null;
     }
 
     /**

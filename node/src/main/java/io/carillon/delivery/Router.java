@@ -3,6 +3,7 @@ package io.carillon.delivery;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.delivery.partition.PartitionChoice;
 import io.carillon.delivery.partition.PartitionOrder;
 import io.carillon.delivery.partition.Partitioner;
@@ -114,7 +115,7 @@ public final class Router implements MessageRouter, ShardRouter {
             SharedSelection selection,
             @Nullable Receipt receipt) {
         PartitionChoice partitions = partitioner.choose(publication, selection);
-        if (order == null || !order.appliesTo(partitions)) {
+        if (order == null || !order.appliesTo(partitions, receipt != null)) {
             return route(publication, known, selection, partitions, receipt);
         }
         return order.submit(
@@ -333,6 +334,11 @@ public final class Router implements MessageRouter, ShardRouter {
             }
         }
         return partitioner.pin(topic, new SharedSelection(each, true));
+    }
+
+    @Override
+    public @Nullable Cause congestion() {
+        return order != null && order.isCongested() ? Cause.PEERS : null;
     }
 
     @Override

@@ -4,6 +4,9 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamLayouts(MetadataStore store) {
 
-    /** By name. A row is deleted with its stream. */
+    /**
+     * By name and {@link StreamId#key}, since a changed file can leave several streams under one
+     * name.
+     */
     public static final MetadataTable TABLE = MetadataTable.global("stream-layouts");
 
     /** Also of a stream that has lost its definition. */
@@ -27,15 +33,30 @@ public record StreamLayouts(MetadataStore store) {
      * in a file may ask for more.
      */
     public StreamLayout ofDeclared(StreamId declared, boolean inFile) {
-        MetadataRow row = row(declared);
-        StreamLayout stored = row == null ? null : StreamLayout.decode(row.value());
-        return stored != null
-                        && (inFile
-                                ? declared.partitions() >= stored.id().partitions()
-                                : stored.counts().contains(declared.partitions()))
-                        && stored.id().equals(declared.withPartitions(stored.id().partitions()))
-                ? stored
-                : StreamLayout.initial(declared);
+        List<StreamLayout> candidates =
+                rows(declared.name()).values().stream()
+                        .sorted(Comparator.comparingLong(MetadataRow::revision).reversed())
+                        .map(row -> StreamLayout.decode(row.value()))
+                        .filter(
+                                each ->
+                                        each.id()
+                                                .withPartitions(declared.partitions())
+                                                .equals(declared))
+                        .toList();
+        for (StreamLayout each : candidates) {
+            if (each.counts().contains(declared.partitions())) {
+                return each;
+            }
+        }
+        return candidates.stream()
+                .filter(each -> inFile && each.id().partitions() < declared.partitions())
+                .max(Comparator.comparingInt(each -> each.id().partitions()))
+                .orElseGet(() -> StreamLayout.initial(declared));
+    }
+
+    /** Belongs in the batch that deletes the streams with that name. */
+    public List<MetadataWrite> delete(String name) {
+        return rows(name).keySet().stream().map(key -> MetadataWrite.delete(TABLE, key)).toList();
     }
 
     /** Announces more partitions. Belongs in the batch that changes the definition. */
@@ -44,13 +65,10 @@ public record StreamLayouts(MetadataStore store) {
         return replace(row, decode(row, id).growingTo(count));
     }
 
-    /**
-     * Stores a file-defined stream's original count, and announces a higher one. The row of another
-     * stream with that name stays, since its data may be wanted again.
-     */
+    /** Stores a file-defined stream's original count, and announces a higher one. */
     public CompletableFuture<?> followFile(StreamId id, int count) {
         MetadataRow row = row(id);
-        return row == null || StreamLayout.decode(row.value()).id().generation() < id.generation()
+        return row == null
                 ? store.commit(replace(row, StreamLayout.initial(id)))
                 : update(id, layout -> layout.growingTo(count));
     }
@@ -66,16 +84,23 @@ public record StreamLayouts(MetadataStore store) {
     }
 
     private @Nullable MetadataRow row(StreamId id) {
-        return store.local(TABLE).get(id.name());
+        return store.local(TABLE).get(key(id));
+    }
+
+    private Map<String, MetadataRow> rows(String name) {
+        return store.local(TABLE).subMap(name + "/", name + "/~");
+    }
+
+    private static String key(StreamId id) {
+        return id.name() + "/" + Long.toHexString(id.key());
     }
 
     private static StreamLayout decode(@Nullable MetadataRow row, StreamId id) {
-        StreamLayout stored = row == null ? null : StreamLayout.decode(row.value());
-        return stored != null && stored.id().equals(id) ? stored : StreamLayout.initial(id);
+        return row == null ? StreamLayout.initial(id) : StreamLayout.decode(row.value());
     }
 
     private static MetadataWrite replace(@Nullable MetadataRow row, StreamLayout next) {
-        return MetadataWrite.put(TABLE, next.id().name(), next.encode())
+        return MetadataWrite.put(TABLE, key(next.id()), next.encode())
                 .ifRevision(row == null ? MetadataWrite.ABSENT : row.revision());
     }
 }

@@ -32,7 +32,6 @@ import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
-import io.carillon.stream.StreamLayouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -258,9 +257,7 @@ final class DefinitionEditor<C> {
         related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
         if (!overridden && isStream()) {
             writes.add(StreamDeletions.of(name, streams).join());
-            if (store.local(StreamLayouts.TABLE).containsKey(name)) {
-                writes.add(MetadataWrite.delete(StreamLayouts.TABLE, name));
-            }
+            writes.addAll(streams.layouts().delete(name));
         }
         if (!overridden
                 && hasPartitions()

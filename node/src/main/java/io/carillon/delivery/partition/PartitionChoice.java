@@ -28,6 +28,15 @@ public record PartitionChoice(
         }
     }
 
+    boolean hasAddedPartition() {
+        for (int i = 0; i < ordered.size(); i++) {
+            if (ordered.get(i).hasMovedSince(0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public Publication address(Publication publication) {
         return addresses.isEmpty() ? publication : publication.addressedTo(addresses);
     }

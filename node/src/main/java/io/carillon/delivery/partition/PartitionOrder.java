@@ -65,6 +65,7 @@ public final class PartitionOrder {
     private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
     private final AtomicLong heldBytes = new AtomicLong();
     private final ThrottledLog overflows = new ThrottledLog();
+    private volatile boolean congested;
 
     /** The publishers with held messages. On the loop. */
     private final Deque<Publisher> waiting = new ArrayDeque<>();
@@ -89,9 +90,18 @@ public final class PartitionOrder {
         return false;
     }
 
+    /**
+     * Whether publishers must pause, or they could outrun the one thread that releases messages.
+     * Not so while messages merely wait.
+     */
+    public boolean isCongested() {
+        return congested;
+    }
+
     /** If not, the message may bypass {@link #submit}. */
-    public boolean appliesTo(PartitionChoice choice) {
-        return !choice.ordered().isEmpty() || heldBytes.get() > 0;
+    public boolean appliesTo(PartitionChoice choice, boolean acknowledged) {
+        return heldBytes.get() > 0
+                || (acknowledged ? !choice.ordered().isEmpty() : choice.hasAddedPartition());
     }
 
     /**
@@ -159,6 +169,7 @@ public final class PartitionOrder {
                 waiting.add(publisher);
             }
         }
+        congested = budget == 0 && !waiting.isEmpty();
         if (!waiting.isEmpty()) {
             loop.schedule(budget == 0 ? 0 : POLL_MILLIS, this::release);
         }
@@ -168,7 +179,9 @@ public final class PartitionOrder {
     private boolean trySendFirst(Publisher publisher) {
         Held first = publisher.first();
         Receipt receipt = first.receipt();
-        if (receipt != null && !receipt.isCurrent()) {
+        // A former leader's message is published again by the next one. A closed connection's may
+        // not be, and receivers drop it if a newer connection has overtaken it.
+        if (receipt != null && !receipt.failsFast() && !receipt.isCurrent()) {
             receipt.done(NotLeader.NOT_LEADER);
             return true;
         }
@@ -176,8 +189,14 @@ public final class PartitionOrder {
         if (!publisher.tryBegin(choice)) {
             return false;
         }
-        PublishOutcome outcome =
-                send(publisher, first.publication(), choice, receipt, first.route());
+        PublishOutcome outcome;
+        try {
+            outcome = send(publisher, first.publication(), choice, receipt, first.route());
+        } catch (RuntimeException e) {
+            // Otherwise no held message would ever be released again.
+            LOG.error("failed to route a message to {}", first.publication().message().topic(), e);
+            outcome = Reason.UNAVAILABLE.because("routing failed; see the node's log");
+        }
         if (receipt != null && outcome != null) {
             receipt.done(outcome);
         }

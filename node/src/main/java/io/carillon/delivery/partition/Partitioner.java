@@ -15,6 +15,7 @@ import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses a message's partitions, and the same ones for its repetition. Any thread. */
 public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
@@ -58,17 +59,24 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
             return PartitionChoice.NONE;
         }
         Topic topic = publication.message().topic();
-        PartitionChoice choice =
-                new PartitionChoice(new ArrayList<>(0), new ArrayList<>(0), new ArrayList<>(0));
+        PartitionChoice choice = null;
         for (Declared each : layouts.declared().values()) {
             if (each.consumer().matches(topic)) {
+                choice = orNew(choice);
                 addQueue(choice, each, publication, selection);
             }
         }
         for (StreamSpec each : catalog.matching(topic)) {
+            choice = orNew(choice);
             addStream(choice, each, topic, selection);
         }
-        return choice;
+        return choice == null ? PartitionChoice.NONE : choice;
+    }
+
+    private static PartitionChoice orNew(@Nullable PartitionChoice choice) {
+        return choice != null
+                ? choice
+                : new PartitionChoice(new ArrayList<>(0), new ArrayList<>(0), new ArrayList<>(0));
     }
 
     private void addQueue(

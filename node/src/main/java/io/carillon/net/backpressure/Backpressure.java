@@ -69,6 +69,6 @@ public final class Backpressure {
         if (sessions.peersCongested()) {
             return Cause.PEERS;
         }
-        return router.congested() ? Cause.LEASE : null;
+        return router.congestion();
     }
 }

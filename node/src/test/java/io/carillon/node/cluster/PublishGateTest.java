@@ -1,9 +1,10 @@
 package io.carillon.node.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.delivery.Router;
@@ -129,10 +130,10 @@ class PublishGateTest {
             publish("a", QoS.AT_LEAST_ONCE);
         }
         loop.runUntilIdle();
-        assertTrue(publishGate.congested());
+        assertEquals(Cause.LEASE, publishGate.congestion());
         assertEquals(List.of(), answered);
         hold();
-        assertFalse(publishGate.congested());
+        assertNull(publishGate.congestion());
         assertEquals(5_000, handedOut.size());
     }
 

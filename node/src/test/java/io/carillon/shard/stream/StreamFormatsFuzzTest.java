@@ -46,16 +46,19 @@ class StreamFormatsFuzzTest {
     private static final Map<PartitionRequest, PartitionResponse> EXCHANGES =
             Map.of(
                     new PartitionRequest.Read(FILTER, -1, 2, 3, true, 4, 5, false),
-                            new PartitionResponse.Slice(List.of(ENTRY, ENTRY), 1, 2, 3, true),
-                    new PartitionRequest.Seek(1), new PartitionResponse.Offset(2),
+                    new PartitionResponse.Slice(List.of(ENTRY, ENTRY), 1, 2, 3, true),
+                    new PartitionRequest.End(),
+                    new PartitionResponse.Offset(7),
+                    new PartitionRequest.Seek(1),
+                    new PartitionResponse.Offset(2),
                     new PartitionRequest.Poll(-1),
-                            new PartitionResponse.Changes(1, 2, Set.of("a"), true),
+                    new PartitionResponse.Changes(1, 2, Set.of("a"), true),
                     new PartitionRequest.Erase(FILTER, 1, 2, true),
-                            new PartitionResponse.Erased(1, 2, 3),
+                    new PartitionResponse.Erased(1, 2, 3),
                     new PartitionRequest.Measure(1),
-                            new PartitionResponse.Usage(
-                                    1, List.of(new PartitionResponse.Run(2, 3, 4))),
-                    new PartitionRequest.Trim(1, true), new PartitionResponse.Offset(3));
+                    new PartitionResponse.Usage(1, List.of(new PartitionResponse.Run(2, 3, 4))),
+                    new PartitionRequest.Trim(1, true),
+                    new PartitionResponse.Offset(3));
 
     @Test
     void requestsAndResponsesSurviveEncoding() {

@@ -41,9 +41,36 @@ final class StreamGrowthTest {
                 new ReplayBench(
                         false, Map.of("streams.f.filter", "d/#", "streams.f.partitions", "2"));
         bench.publish(14);
+        restartWith(bench, 8);
+        bench.publish(14);
+        SimReader reader = bench.reader(false);
+        reader.subscribe("$stream/f/#", "earliest");
+        reader.expect(0, 28);
+    }
+
+    @Test
+    void streamsThatAChangedFileLeavesUnderOneNameGrowSeparately() {
+        ReplayBench bench =
+                new ReplayBench(
+                        false, Map.of("streams.f.filter", "d/#", "streams.f.partitions", "8"));
+        bench.publish(7);
+        restartWith(bench, 2);
+        bench.publish(7);
+        restartWith(bench, 4);
+        SimReader second = bench.reader(false);
+        second.subscribe("$stream/f/#", "earliest");
+        second.expect(7, 14);
+        second.disconnect();
+        restartWith(bench, 16);
+        SimReader first = bench.reader(false);
+        first.subscribe("$stream/f/#", "earliest");
+        first.expect(0, 7);
+    }
+
+    private static void restartWith(ReplayBench bench, int partitions) {
         bench.run(2_000);
         bench.nodes.crash(0);
-        bench.nodes.machine(0).set("streams.f.partitions", "8");
+        bench.nodes.machine(0).set("streams.f.partitions", Integer.toString(partitions));
         bench.nodes.restart(0);
         bench.await(
                 () ->
@@ -55,11 +82,7 @@ final class StreamGrowthTest {
                                         .find("f")
                                         .layout()
                                         .routedCount()
-                                == 8);
-        bench.publish(14);
-        SimReader reader = bench.reader(false);
-        reader.subscribe("$stream/f/#", "earliest");
-        reader.expect(0, 28);
+                                == partitions);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.carillon.node.cluster.lease;
 
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 
+import io.carillon.backpressure.Cause;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
@@ -166,8 +167,10 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     }
 
     @Override
-    public boolean congested() {
-        return behind.get() > CONGESTED_MESSAGES || waitingBytes.get() > bytesMax / 4;
+    public @Nullable Cause congestion() {
+        return behind.get() > CONGESTED_MESSAGES || waitingBytes.get() > bytesMax / 4
+                ? Cause.LEASE
+                : router.congestion();
     }
 
     private boolean isFree() {
