@@ -3,6 +3,7 @@ package io.carillon.node;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.Connectors;
+import io.carillon.connector.Definition;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.PartitionedConsumer;
@@ -33,22 +34,25 @@ final class DeclaredPartitions {
     private synchronized void update() {
         layouts.declare(
                 Stream.concat(
-                                connectors.sinks().configs().stream()
+                                connectors.sinks().all().values().stream()
                                         .map(DeclaredPartitions::ofSink),
-                                connectors.workQueues().configs().stream()
+                                connectors.workQueues().all().values().stream()
                                         .map(DeclaredPartitions::ofQueue))
                         .toList());
     }
 
-    private static PartitionedConsumer ofSink(SinkConfig sink) {
+    private static PartitionedConsumer ofSink(Definition<SinkConfig> definition) {
+        SinkConfig sink = definition.config();
         return new PartitionedConsumer(
                 QueueKind.SINK.clientId(sink.name()),
                 sink.topics().stream().map(TopicFilter::pattern).toList(),
                 sink.parallel(),
-                KeyKind.TOPIC);
+                KeyKind.TOPIC,
+                definition.isReadOnly());
     }
 
-    private static PartitionedConsumer ofQueue(WorkQueueConfig queue) {
+    private static PartitionedConsumer ofQueue(Definition<WorkQueueConfig> definition) {
+        WorkQueueConfig queue = definition.config();
         return new PartitionedConsumer(
                 QueueKind.WORK_QUEUE.clientId(queue.name()),
                 queue.filters(),
@@ -57,6 +61,7 @@ final class DeclaredPartitions {
                     case STICKY_TOPIC -> KeyKind.TOPIC;
                     case STICKY_PUBLISHER -> KeyKind.PUBLISHER;
                     case ROUND_ROBIN, LEAST_LOADED -> KeyKind.TOPIC_AND_PUBLISHER;
-                });
+                },
+                definition.isReadOnly());
     }
 }

@@ -92,6 +92,15 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
             count = countFor(receiver, selection, layout.base(), layout.count());
             index = Partitions.indexOf(queue.consumer().keyHash(publication), layout.base(), count);
             choice.addresses().add(new PartitionAddress(queue.id(), index, count));
+        } else if (layout.isOpening()) {
+            // If it arrives late, this shows that its node knows of the growth.
+            choice.addresses()
+                    .add(
+                            new PartitionAddress(
+                                    queue.id(),
+                                    Partitions.indexOf(
+                                            publication.message().topic(), layout.base()),
+                                    layout.base()));
         }
         if (queue.consumer().keepsOrder()) {
             choice.ordered().add(new Routed(receiver, count, index < layout.base() ? -1 : index));

@@ -97,6 +97,10 @@ public final class PartitionLayouts {
         Declared each = declared.get(consumer);
         return each != null
                 && each.consumer().keepsOrder()
+                // A node without the definition sends all its messages to the original partitions.
+                && (PartitionAddress.find(publication.addresses(), each.id()) != null
+                        || (!each.consumer().inFile()
+                                && each.consumer().matches(publication.message().topic())))
                 && Partitions.indexOf(
                                 each.consumer().keyHash(publication), each.layout().base(), count)
                         > index;

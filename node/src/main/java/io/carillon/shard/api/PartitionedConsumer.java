@@ -9,8 +9,10 @@ import java.util.Objects;
  * A declared work queue or sink, as far as its partitions are concerned.
  *
  * @param name its {@link QueueKind#clientId}
+ * @param inFile whether it is defined in this node's file, which other nodes may not have yet
  */
-public record PartitionedConsumer(String name, List<String> filters, int partitions, KeyKind key) {
+public record PartitionedConsumer(
+        String name, List<String> filters, int partitions, KeyKind key, boolean inFile) {
     /** What stays in one partition. */
     public enum KeyKind {
         TOPIC,

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,12 +67,7 @@ final class GrowthOrderTest {
         bench.nodes.cut(2, 1);
         List<Boolean> outcomes = new ArrayList<>();
         for (int i = 0; i < MESSAGES; i++) {
-            Message message =
-                    new Message(
-                            Topic.of((stream ? "d/" : "j/") + i % 20),
-                            ByteBuffer.allocate(4).putInt(i).array(),
-                            MessageProperties.NONE,
-                            Message.NEVER);
+            Message message = message(stream ? "d/" : "j/", i);
             bench.nodes.publish(
                     2,
                     new Publication(message, qos, false, "device"),
@@ -96,6 +92,49 @@ final class GrowthOrderTest {
             assertEquals(MESSAGES, readers.getFirst().received.size());
         }
         byTopic.values().forEach(each -> assertEquals(each.stream().sorted().toList(), each));
+    }
+
+    @Test
+    void aNodeWhoseFileLacksTheQueueLosesNoQos0Message() {
+        ReplayBench bench = new ReplayBench(true);
+        for (int node = 0; node < 2; node++) {
+            bench.nodes.crash(node);
+            bench.nodes.machine(node).set("workQueues.q.filter", "j/#");
+            bench.nodes.machine(node).set("workQueues.q.strategy", "sticky-topic");
+            bench.nodes.machine(node).set("workQueues.q.partitions", "2");
+            bench.nodes.restart(node);
+            bench.await(bench.nodes::isReady);
+        }
+        bench.run(10_000);
+        String id = QueueKind.WORK_QUEUE.clientId("q");
+        for (int shard = 0; shard < Testbed.SHARDS; shard++) {
+            int leader =
+                    List.of(0, 1, 2, 2)
+                            .get(
+                                    Math.floorMod(
+                                            shard - Shards.number(id, Testbed.SHARDS),
+                                            Testbed.SHARDS));
+            if (bench.nodes.leaderOf(shard) != leader) {
+                bench.nodes.transfer(shard, leader);
+            }
+        }
+        bench.await(
+                () -> bench.nodes.node(0).shards().features().layouts().of(id, 1).settled() == 2);
+        SimReader worker = bench.reader(false);
+        worker.subscribe("$share/q/j/#", null);
+        for (int i = 0; i < 20; i++) {
+            bench.nodes.publish(
+                    2, new Publication(message("j/", i), QoS.AT_MOST_ONCE, false, "device"), null);
+        }
+        worker.expect(0, 20);
+    }
+
+    private static Message message(String prefix, int number) {
+        return new Message(
+                Topic.of(prefix + number % 20),
+                ByteBuffer.allocate(4).putInt(number).array(),
+                MessageProperties.NONE,
+                Message.NEVER);
     }
 
     private static ReplayBench prepare(boolean stream, List<SimReader> readers) {
