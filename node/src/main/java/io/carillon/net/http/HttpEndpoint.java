@@ -95,7 +95,8 @@ public final class HttpEndpoint implements AutoCloseable {
 
     @Override
     public void close() {
-        socket.close();
+        // Before the loop stops, or Netty logs a stack trace for a probe that arrives meanwhile.
+        socket.close().awaitUninterruptibly(STOP_SECONDS_MAX, TimeUnit.SECONDS);
         pages.shutdownNow();
         try {
             // Its answers go by the loop.
