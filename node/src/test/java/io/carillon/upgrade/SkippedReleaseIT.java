@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A node with an empty disk meets a release that has no TLS on Hazelcast's port. */
+/** A node with an empty disk meets 0.1, which is too old and has no TLS on Hazelcast's port. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
 @Order(WithOwnNodes.HEAVY_ORDER)
 @Tag("soak")
-final class EmptyNodeIT {
+final class SkippedReleaseIT {
     @TempDir Path folder;
 
     @Test
-    void itJoinsAnOlderReleaseOnlyOnceThatHasATrustedCertificate() throws Exception {
+    void theVersionConflictIsReportedOnceTheCertificateIsTrusted() throws Exception {
         X509Bundle ca = authority();
         Path trusted = Files.writeString(folder.resolve("ca.pem"), ca.getCertificatePEM());
         try (Cluster cluster =
@@ -52,7 +52,8 @@ final class EmptyNodeIT {
             assertFalse(empty.output().contains(") is up"), empty::output);
 
             certify(older, ca);
-            cluster.awaitReady();
+            empty.awaitOutput("upgrade by one minor version at a time");
+            empty.awaitUnready();
         }
     }
 
