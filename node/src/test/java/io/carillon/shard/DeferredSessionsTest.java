@@ -3,6 +3,7 @@ package io.carillon.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.admin.message.SubscriptionSearch;
@@ -196,6 +197,24 @@ class DeferredSessionsTest {
         advance(REATTACH_MILLIS);
         advance(61_000);
         assertEquals(DEVICES, metrics.sessionsExpired.sum());
+    }
+
+    @Test
+    void aDelayedAttachDoesNotReplaceItsReattachedConnection() {
+        FakeChannel first = new FakeChannel();
+        shards.attach(new AttachRequest("c", USER, false, 60, 10, null, first, 77, null));
+        run();
+        elect();
+        run();
+        FakeChannel reattached = new FakeChannel();
+        shards.reattach(
+                new ReattachRequest(
+                        "c", USER, first.attachment(), true, true, 10, reattached, null));
+        FakeChannel delayed = new FakeChannel();
+        shards.attach(new AttachRequest("c", USER, false, 60, 10, null, delayed, 77, null));
+        run();
+        assertEquals(ReasonCode.USE_ANOTHER_SERVER, delayed.refused);
+        assertNull(reattached.refused);
     }
 
     /** Returns while the new leader is still reading rows. */

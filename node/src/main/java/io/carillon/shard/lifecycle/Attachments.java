@@ -118,6 +118,12 @@ public final class Attachments {
             request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, PRESUMED_LOST);
             return;
         }
+        if (own != null && own.attachment() <= firstAttachment && isAttached(client)) {
+            // A cut link has delayed this request, and another leader has answered its repetition.
+            request.channel()
+                    .refused(ReasonCode.USE_ANOTHER_SERVER, "the connection has reattached");
+            return;
+        }
         boolean repeated = own != null || client != null && isTransientRetry(client, request);
         if (!repeated && !mayProceed(client, request, verdict)) {
             return;
@@ -159,6 +165,10 @@ public final class Attachments {
                         || probes.holds(request.clientId())
                         || client != null && discardsState(client, request);
         return verdict != null || !harmful || !probes.hold(request);
+    }
+
+    private static boolean isAttached(@Nullable Client client) {
+        return client != null && client.channel != null;
     }
 
     /** The devices of a dead node return without a probe. */
