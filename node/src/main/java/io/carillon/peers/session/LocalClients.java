@@ -239,7 +239,8 @@ final class LocalClients implements LocalLeaderLink.Listener {
     @Override
     @AnyThread
     public void refused(LocalLeaderLink leaderLink, ReasonCode reason, String cause) {
-        loop.execute(
+        // The lane stops before the shards do.
+        loop.offer(
                 () -> {
                     Connection connection = leaderLink.connection();
                     if (isCurrent(leaderLink)) {
