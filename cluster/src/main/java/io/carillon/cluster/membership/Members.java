@@ -146,6 +146,11 @@ public final class Members {
         return configured;
     }
 
+    /** The number of nodes that this node is configured to expect. Any thread. */
+    public int configuredHere() {
+        return self.size();
+    }
+
     /** What nodes have of the settings that all should share. Any thread. */
     public CommonSettings settings() {
         return settings;

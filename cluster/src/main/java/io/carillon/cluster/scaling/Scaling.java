@@ -83,6 +83,7 @@ public final class Scaling {
 
     private ScalingRequest own = ScalingRequest.NONE;
     private boolean drained;
+    private boolean hadMajority;
     private Set<NodeId> replacing = Set.of();
     private Set<NodeId> mistaken = Set.of();
 
@@ -340,7 +341,15 @@ public final class Scaling {
         departed.removeIf(this::holdsAny);
         Members members = around.members();
         int size = Headcount.of(members.configured(), known, departed);
-        if (!stopped && size < members.size() && size == present.size() && isEachLed()) {
+        hadMajority |= members.hasMajority();
+        // After a restart with the lowered size, only the settings of running peers still count
+        // them.
+        boolean rejoins =
+                !hadMajority && size == members.configuredHere() && 2 * present.size() > size;
+        if (!stopped
+                && size < members.size()
+                && (size == present.size() || rejoins)
+                && isEachLed()) {
             LOG.info("{} have left the cluster permanently", departed);
             members.resize(size);
         }
