@@ -154,8 +154,9 @@ final class ReadinessMonitor {
         String obstacle =
                 majority ? drained : "no quorum: this node cannot reach a majority of the cluster";
         settled = traffic.pollAudit();
-        // Held publications must not miss a stream that was created while this node was cut off.
-        boolean knowsStreams = !joined.isDone() || metadataReady.getAsBoolean();
+        // A node publishes for the shards that it leads even before it is ready, and must miss no
+        // stream.
+        boolean knowsStreams = metadataReady.getAsBoolean();
         if (settled
                 && knowsStreams
                 && wants != null
@@ -223,10 +224,10 @@ final class ReadinessMonitor {
         if (!sharing.isCaughtUp()) {
             return "waiting for the subscription routes of other nodes";
         }
-        if (!lease.isHeld()) {
+        if (!lease.isHeld() && (joined.isDone() || metadataReady.getAsBoolean())) {
             return unmet();
         }
-        return metadataReady.getAsBoolean()
+        return lease.isHeld() && metadataReady.getAsBoolean()
                 ? founded.unready(false)
                 : "catching up with the cluster's metadata";
     }
