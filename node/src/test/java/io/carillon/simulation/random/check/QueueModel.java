@@ -10,13 +10,19 @@ import java.util.function.Predicate;
  * the queue can have been full at the time.
  *
  * @param notifies whether an MQTT 5 publisher gets an error for a message that is dropped
+ * @param fifo whether a delivery shows that all earlier messages have left
  */
-public record QueueModel(long messagesMax, long bytesMax, boolean dropsOldest, boolean notifies) {
+public record QueueModel(
+        long messagesMax, long bytesMax, boolean dropsOldest, boolean notifies, boolean fifo) {
     public static final QueueModel LOSSLESS =
             new QueueModel(Long.MAX_VALUE, Long.MAX_VALUE, false, true);
 
     /** Within this time a healthy broker has handled an acknowledgement. */
     private static final long ACK_MILLIS = 300;
+
+    public QueueModel(long messagesMax, long bytesMax, boolean dropsOldest, boolean notifies) {
+        this(messagesMax, bytesMax, dropsOldest, notifies, true);
+    }
 
     public boolean excusesLoss(
             RunContext run, Published message, Inbox inbox, Predicate<Published> enters) {
@@ -51,7 +57,7 @@ public record QueueModel(long messagesMax, long bytesMax, boolean dropsOldest, b
         return false;
     }
 
-    private static long leftBy(RunContext run, Published message, Inbox inbox) {
+    private long leftBy(RunContext run, Published message, Inbox inbox) {
         long at =
                 inbox.has(message)
                         ? inbox.of(message).getLast().finishedAt
@@ -61,6 +67,9 @@ public record QueueModel(long messagesMax, long bytesMax, boolean dropsOldest, b
                                         Math.min(
                                                 message.routedBy(),
                                                 run.timeline.afterCalm(message.sentAt, 10_000)));
+        if (!fifo && !inbox.has(message) && message.expirySeconds > 0) {
+            at = Math.max(at, message.sentAt + 1_000L * message.expirySeconds);
+        }
         return run.timeline.afterCalm(at, ACK_MILLIS);
     }
 }

@@ -90,7 +90,7 @@ public final class Jobs implements Workload {
         boolean drops = settings.draw(keys + "whenFull", "reject", "slow", "drop").equals("drop");
         queue =
                 drops
-                        ? new QueueModel(capacity, Long.MAX_VALUE, false, false)
+                        ? new QueueModel(capacity, Long.MAX_VALUE, false, false, !sticky)
                         : QueueModel.LOSSLESS;
         run.limitedFilters.addAll(filters.each());
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
