@@ -109,6 +109,7 @@ final class ExactlyOncePublishes {
             }
         } else {
             session.acknowledge(packet, effects);
+            shard.sessionQuota().lower(client);
         }
     }
 

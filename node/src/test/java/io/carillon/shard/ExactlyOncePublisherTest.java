@@ -200,6 +200,17 @@ class ExactlyOncePublisherTest {
         assertEquals(1, publisher.take().size());
     }
 
+    @Test
+    void anExchangeThatWasOpenAtAReconnectStopsCountingWhenItEnds() {
+        long before = node.metrics.sessionBytes.get();
+        publisher.send(publish(1, "x", false));
+        publisher.take();
+        publisher = TestClient.durable(node, publisher.id);
+        publisher.send(new Pubrel(1));
+        publisher.take();
+        assertEquals(before, node.metrics.sessionBytes.get());
+    }
+
     /** Otherwise the next leader repeats a PUBLISH that the subscriber has released. */
     @Test
     void aReattachedSubscriberGetsNoPubrelBeforeItsPubrecIsDurable() {

@@ -49,6 +49,16 @@ public final class SessionQuota {
         count(client, client.sessionBytes());
     }
 
+    /**
+     * Stops counting QoS 2 exchanges that were open at the last count. On the loop of its shard.
+     */
+    public void lower(Client client) {
+        long bytes = client.sessionBytes();
+        if (bytes < client.countedBytes) {
+            count(client, bytes);
+        }
+    }
+
     /** Another node leads the session. On the loop of its shard. */
     public void forget(Client client) {
         count(client, 0);
