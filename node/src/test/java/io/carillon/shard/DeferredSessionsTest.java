@@ -14,8 +14,11 @@ import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
+import io.carillon.record.Rows;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
@@ -27,6 +30,9 @@ import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Cursor;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,6 +221,30 @@ class DeferredSessionsTest {
         run();
         assertEquals(ReasonCode.USE_ANOTHER_SERVER, delayed.refused);
         assertNull(reattached.refused);
+    }
+
+    @Test
+    void aLeaderThatIsLostMidwayLeavesAWillInOneRow() {
+        FakeChannel channel = new FakeChannel();
+        Will will = new Will(TestNode.message("w", "x"), QoS.EXACTLY_ONCE, false, 0, -1);
+        shards.attach(new AttachRequest("c", USER, false, 60, 10, will, channel));
+        run();
+        log.appendsLeft = 2;
+        shards.execute("c", channel.attachment(), new SessionCommand.Detach(false, -1));
+        runRequests();
+        log.lose();
+        loop.runTurn();
+        run();
+        int wills = 0;
+        try (Cursor rows = log.store.cursor(Spaces.SESSIONS, new byte[] {0}, new byte[] {-1})) {
+            for (boolean more = rows.seek(new byte[] {0}); more; more = rows.next()) {
+                wills +=
+                        Rows.decodeSession(Keys.numberOf(rows.key()), rows.value()).hasWill()
+                                ? 1
+                                : 0;
+            }
+        }
+        assertEquals(1, wills);
     }
 
     /** Returns while the new leader is still reading rows. */

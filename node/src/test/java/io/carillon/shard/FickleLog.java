@@ -33,6 +33,9 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
 
     int resignations;
 
+    /** It refuses all records after so many more. */
+    long appendsLeft = Long.MAX_VALUE;
+
     FickleLog(ManualLoop loop, ManualLoop committer) {
         this.loop = loop;
         this.local =
@@ -65,6 +68,9 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
     public void append(ShardId shard, Epoch fence, ShardRecord record) throws AppendRefused {
         if (refusal != null) {
             throw new AppendRefused(refusal, "as the test wants it");
+        }
+        if (appendsLeft-- <= 0) {
+            throw new AppendRefused(AppendRefused.Reason.NOT_LEADER, "as the test wants it");
         }
         local.append(shard, fence, record);
     }

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
@@ -17,7 +18,6 @@ import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.state.SinkStates;
-import io.carillon.shard.store.Journal;
 import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.shard.will.WillWindow;
@@ -558,10 +558,15 @@ public final class Sessions implements EvictedSessions.Host {
         }
         SessionRow row = StoredWills.read(shard, session.row());
         SessionRow due = row.willOnly(nextSession++);
-        Journal journal = shard.journal();
-        journal.append(new SessionSaved(due, true));
-        session.replace(row.withoutWill());
-        journal.append(new SessionSaved(session.row(), false));
+        SessionRow rest = row.withoutWill();
+        // One record, or the next leader could find the will in both rows and choose two members.
+        shard.journal()
+                .append(
+                        new ShardRecord.Combined(
+                                List.of(
+                                        new SessionSaved(due, true),
+                                        new SessionSaved(rest, false))));
+        session.replace(rest);
         return due;
     }
 
