@@ -11,6 +11,8 @@ try {
     const tab = await browser.newPage();
     tab.on('pageerror', (error) => console.log(String(error)));
     tab.on('console', (message) => console.log(message.text()));
+    // Chromium aborts its own requests whenever another test adds a network interface.
+    await tab.route('**/*.js', async (route) => route.fulfill({ response: await route.fetch() }));
     await tab.goto(page);
     console.log('the page is there');
     const result = await tab.evaluate(
