@@ -4,6 +4,7 @@ import io.carillon.delivery.partition.PartitionChoice.Routed;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.metadata.MetadataStore;
+import io.carillon.timing.ThrottledLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,15 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cluster-wide steps that a message may have to wait for when partitions are added. */
 @AnyThread
 final class GrowthFences {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
     private static final long RETRY_MILLIS = 20;
 
     private final MetadataStore store;
     private final Loop loop;
     private final Set<Growable> fencing = ConcurrentHashMap.newKeySet();
+    private final ThrottledLog failures = new ThrottledLog();
 
     // On the loop.
     private final List<Stored> late = new ArrayList<>();
@@ -42,6 +48,7 @@ final class GrowthFences {
             var _ =
                     store.fenceLaggingNodes()
                             .thenCompose(_ -> receiver.markFenced(current))
+                            .whenComplete((_, failure) -> log(failure))
                             .whenComplete((_, _) -> fencing.remove(receiver));
         }
         return false;
@@ -102,9 +109,18 @@ final class GrowthFences {
                                         .map(each -> each.getKey().reopen(each.getValue()))
                                         .toArray(CompletableFuture<?>[]::new))
                         .thenCompose(_ -> store.fenceLaggingNodes())
+                        .whenComplete((_, failure) -> log(failure))
                         .whenComplete(
                                 (_, failure) ->
                                         loop.offer(() -> finish(failure == null ? covered : 0)));
+    }
+
+    private void log(@Nullable Throwable failure) {
+        if (failure != null && failures.isDue()) {
+            LOG.warn(
+                    "messages are waiting for added partitions, retrying: {}; check carillonctl cluster status",
+                    failure.getMessage());
+        }
     }
 
     private void finish(int count) {

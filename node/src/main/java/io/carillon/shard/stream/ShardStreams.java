@@ -71,6 +71,7 @@ public final class ShardStreams {
     /** Called about once a second. */
     public void tick() {
         server.tick();
+        sealedCounts.keySet().removeIf(catalog::isDeleted);
         if (shard.number() == 0) {
             client.advanceGrowth();
         }
