@@ -57,7 +57,8 @@ record PeerTrafficHandler(
                 case PeerMessage.Publishings(var all) -> here.receiver().received(from, all);
                 case PeerMessage.Stored stored -> stored(stored);
                 case PeerMessage.AllStored stored -> allStored(stored);
-                case SessionMessage session -> session(from, session);
+                case SessionMessage session ->
+                        here.sessions().arrived(from, session, this::session);
                 case PeerMessage.AskRetained _, PeerMessage.RetainedRows _ ->
                         LOG.warn("node {} sent a request as a one-way message", from);
             }

@@ -14,6 +14,7 @@ import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -76,7 +77,8 @@ public final class ClusterSessions implements SessionOwner {
                         connectMillis,
                         firstNumber,
                         lane);
-        this.remoteClients = new RemoteClients(peers, shards, loop, priority);
+        this.remoteClients =
+                new RemoteClients(peers, shards, loop, priority, localClients::newNumber);
         this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
 
         leaders.listen((shard, _) -> localClients.leaderChanged(shard));
@@ -111,6 +113,21 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     // The other nodes' side. On its lane.
+
+    /**
+     * Filters a peer's messages on the lane where they arrive, before they go to the lane that
+     * handles them.
+     */
+    public void arrived(
+            NodeId from, SessionMessage message, BiConsumer<NodeId, SessionMessage> router) {
+        SessionMessage passed =
+                message instanceof SessionMessage.AllAnnounced response
+                        ? remoteClients.redirects().confirm(from, response)
+                        : message;
+        if (passed != null) {
+            router.accept(from, passed);
+        }
+    }
 
     /** What another node says. */
     public void received(NodeId from, SessionMessage message) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ final class RemoteClients {
     private final Shards shards;
     private final Loop loop;
     private final VanishedConnections vanished;
+    private final Redirects redirects;
     private final Map<NodeId, Map<Long, RemoteClientChannel>> byNode = new HashMap<>();
 
     /** Those whose node did not take what it was told, and does not know that yet. */
@@ -62,11 +64,25 @@ final class RemoteClients {
 
     private boolean retrying;
 
-    RemoteClients(Peers peers, Shards shards, Loop loop, FailoverPriority priority) {
+    RemoteClients(
+            Peers peers,
+            Shards shards,
+            Loop loop,
+            FailoverPriority priority,
+            LongSupplier numbers) {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
         this.vanished = new VanishedConnections(shards, loop, priority);
+        this.redirects =
+                new Redirects(
+                        peers,
+                        numbers,
+                        node -> broken.stream().anyMatch(each -> each.node().equals(node)));
+    }
+
+    Redirects redirects() {
+        return redirects;
     }
 
     // What the node of a connection says.
@@ -184,6 +200,7 @@ final class RemoteClients {
     /** The node is out of reach: its connections are told nothing more. These are they. */
     Collection<RemoteClientChannel> lost(NodeId node) {
         announced.remove(node);
+        redirects.forget(node);
         Map<Long, RemoteClientChannel> lost = byNode.remove(node);
         if (lost == null) {
             return List.of();
@@ -284,6 +301,10 @@ final class RemoteClients {
     /** The last that a node hears of a connection under its number. */
     void finish(RemoteClientChannel channel, SessionMessage.ToConnection answer) {
         if (!channel.gone) {
+            if (answer instanceof Refused refused
+                    && refused.reason() == ReasonCode.USE_ANOTHER_SERVER) {
+                redirects.add(channel.node(), shards.number(channel.clientId()));
+            }
             tell(channel, answer);
             if (!channel.isBroken()) {
                 remove(channel);

@@ -85,6 +85,25 @@ class ReattachAuditTest {
         assertTrue(next.isIn());
     }
 
+    /** P2: the call of a leader whose handover has failed overtakes its redirects. */
+    @Test
+    void aTakeoverAfterAFailedHandoverWaitsForRedirectedConnections() {
+        TestConnection former = TestConnection.ask(second, "c", Options.TRANSIENT);
+        cluster.run();
+        first.refuses = true;
+        first.shardLoop.execute(() -> cluster.shards.get(shard).pause(true));
+        cluster.run();
+        first.refuses = false;
+        first.shardLoop.execute(() -> cluster.shards.get(shard).pause(false));
+        TestConnection next = TestConnection.ask(third, "c", Options.TRANSIENT);
+        cluster.run();
+        assertFalse(next.isIn());
+
+        cluster.advanceMillis(1_100);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, former.closed);
+        assertTrue(next.isIn());
+    }
+
     /** The answer to what it asked before it was forgotten says nothing. */
     @Test
     void whoForgotItIsAskedAnew() {

@@ -159,7 +159,7 @@ final class TestNode {
 
     private void received(NodeId from, byte[] bytes) {
         try {
-            sessions.received(from, (SessionMessage) PeerCodec.decode(bytes));
+            sessions.arrived(from, (SessionMessage) PeerCodec.decode(bytes), sessions::received);
         } catch (UnreadableMessage e) {
             throw new IllegalStateException(e);
         }
