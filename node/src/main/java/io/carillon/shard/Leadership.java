@@ -161,8 +161,12 @@ final class Leadership {
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
     void begin() {
-        if (journal.leads()) {
-            recovery.begin();
+        if (!journal.leads()) {
+            return;
+        }
+        try {
+            context.whileLed(recovery::begin);
+        } finally { // one unreadable session must not stop the shard's timers
             streams.begin();
             context.schedule(TICK_MILLIS, this::tick);
             outbox.begin(this::fillOutbox);

@@ -19,6 +19,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
@@ -564,6 +565,29 @@ class LeadershipChangeTest {
                 "anna", attach("anna").attachment(), new SessionCommand.Packets(List.of(packet)));
         run();
         assertEquals(List.of(1L, 1L), elsewhere.numbers);
+    }
+
+    @Test
+    void aLeadershipBeginsAlthoughItsRecoveryCannotWrite() {
+        Will will = new Will(TestNode.message("a/b", "gone"), QoS.AT_LEAST_ONCE, false, 0, -1);
+        shards.attach(
+                new AttachRequest(
+                        "anna",
+                        Principal.user("user"),
+                        false,
+                        3_600,
+                        100,
+                        will,
+                        new FakeChannel()));
+        run();
+        log.lose();
+        run();
+        others.answer();
+        run();
+        log.refusal = AppendRefused.Reason.STORE_FAILED;
+        log.win();
+        run();
+        assertEquals(0, loop.failures());
     }
 
     @Test

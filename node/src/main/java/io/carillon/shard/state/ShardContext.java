@@ -171,7 +171,7 @@ public record ShardContext(
     }
 
     /** What the log does not take any more is for the next leader, which finds what is stored. */
-    private void whileLed(Runnable task) {
+    public void whileLed(Runnable task) {
         if (journal.leads()) {
             try {
                 task.run();
