@@ -436,7 +436,10 @@ public final class Attachments {
                                 && (known == null || known.attachment <= request.attachment());
         boolean sameKind = (row != null && row.durable()) == request.durable();
         if (!current || !sameKind) {
-            boolean replaced = known != null && known.attachment > request.attachment();
+            // A successor that has ended may have been an abandoned CONNECT, and some clients give
+            // up after a takeover.
+            boolean replaced =
+                    known != null && known.attachment > request.attachment() && isLive(known);
             barrier.closing(request.clientId(), request.attachment());
             request.channel()
                     .close(

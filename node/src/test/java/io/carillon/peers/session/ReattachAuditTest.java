@@ -71,6 +71,19 @@ class ReattachAuditTest {
     }
 
     @Test
+    void aClientIsToldToReconnectIfItsSuccessorHasGone() {
+        TestConnection former = TestConnection.ask(second, "c", Options.DURABLE);
+        cluster.run();
+        first.cluster.execute(() -> first.sessions.lost(second.id, _ -> false).run());
+        TestConnection.ask(third, "c", Options.DURABLE).vanish();
+        cluster.run();
+
+        second.cluster.execute(() -> second.sessions.forgottenBy(first.id));
+        cluster.run();
+        assertEquals(ReasonCode.UNSPECIFIED_ERROR, former.closed);
+    }
+
+    @Test
     void aTakeoverWaitsForTheAnnouncementsOfARejoinedNode() {
         TestConnection former = TestConnection.ask(second, "c", Options.TRANSIENT);
         cluster.run();
