@@ -48,6 +48,11 @@ public record Stamp(long millis, @Nullable String client, @Nullable String user)
                 message.expiresAtMillis());
     }
 
+    /** False if the client ID may have been shortened. */
+    public boolean hasWholeClient() {
+        return client == null || client.length() < NAME_CHARACTERS_MAX;
+    }
+
     private static String shortened(@Nullable String name) {
         return name == null ? "" : name.substring(0, Math.min(name.length(), NAME_CHARACTERS_MAX));
     }

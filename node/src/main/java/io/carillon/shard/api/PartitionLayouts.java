@@ -6,7 +6,9 @@ import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.Stamp;
 import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.ArrayList;
@@ -104,6 +106,20 @@ public final class PartitionLayouts {
                 && Partitions.indexOf(
                                 each.consumer().keyHash(publication), each.layout().base(), count)
                         > index;
+    }
+
+    /** Whether a queued message's key is known to belong to that partition under that count. */
+    public boolean stays(String consumer, Message queued, int index, int count) {
+        Declared each = declared.get(consumer);
+        Stamp stamp = Stamp.of(queued);
+        if (each == null
+                || !each.consumer().keepsOrder()
+                || stamp == null
+                || !stamp.hasWholeClient()) {
+            return false;
+        }
+        int hash = each.consumer().keyHash(queued.topic(), stamp.client());
+        return Partitions.indexOf(hash, each.layout().base(), count) == index;
     }
 
     /** Starts to add the partitions that the definition asks for. */

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.topic.TopicSets;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A declared work queue or sink, as far as its partitions are concerned.
@@ -35,8 +36,12 @@ public record PartitionedConsumer(
 
     /** Must never change: the order of messages depends on it. */
     public int keyHash(Publication publication) {
-        int topic = publication.message().topic().name().hashCode();
-        int publisher = Objects.hashCode(publication.publisherId());
+        return keyHash(publication.message().topic(), publication.publisherId());
+    }
+
+    int keyHash(Topic name, @Nullable String publisherId) {
+        int topic = name.name().hashCode();
+        int publisher = Objects.hashCode(publisherId);
         return switch (key) {
             case TOPIC -> topic;
             case PUBLISHER -> publisher;

@@ -1,5 +1,7 @@
 package io.carillon.shard.state;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
@@ -19,6 +21,8 @@ public final class QueuePartition {
     private static final long GRACE_MILLIS = 2_000;
 
     private static final long RETRY_MILLIS = 100;
+    private static final int SCAN_ENTRIES = 1_024;
+    private static final long SCAN_BYTES = 1 << 20;
 
     private final ShardContext shard;
     private final DurableSession session;
@@ -38,6 +42,9 @@ public final class QueuePartition {
 
     /** The count for which it has been drained. */
     private int drainedCount;
+
+    /** No queued message below this position has a key that moves under {@link #fencedCount}. */
+    private long scannedSeq;
 
     private boolean busy;
 
@@ -144,6 +151,7 @@ public final class QueuePartition {
     }
 
     private void fence(int count) {
+        scannedSeq = 0;
         busy = true;
         var _ =
                 layouts.fence()
@@ -158,12 +166,31 @@ public final class QueuePartition {
                                                 }));
     }
 
+    /** A message whose key stays here delays no other partition, however long it is retried. */
     private boolean isDrained(int count) {
         Outbox outbox = session.outbox();
-        if (newestCount < count) {
-            return outbox.size().messages() == 0;
+        long endSeq = newestCount < count ? outbox.endSeq() : olderEndSeq;
+        if (outbox.size().messages() == 0 || outbox.oldestSeq() >= endSeq) {
+            return true;
         }
-        return outbox.size().messages() == 0 || outbox.oldestSeq() >= olderEndSeq;
+        List<Queued> page = outbox.peek(scannedSeq, SCAN_ENTRIES, SCAN_BYTES);
+        if (page.isEmpty()) {
+            page =
+                    outbox.peek(
+                            scannedSeq,
+                            1,
+                            Long.MAX_VALUE); // the byte limit also counts finished messages
+        }
+        for (Queued entry : page) {
+            Message message = entry.message();
+            if (entry.seq() < endSeq
+                    && (message == null || !layouts.stays(consumer, message, index, count))) {
+                return false;
+            }
+            scannedSeq = Math.min(endSeq, entry.seq() + 1);
+        }
+        return scannedSeq >= endSeq
+                || (page.isEmpty() && outbox.oldestSeq() + outbox.readable() >= endSeq);
     }
 
     /** The write conflicts with those of other leaders, so it is repeated soon. */

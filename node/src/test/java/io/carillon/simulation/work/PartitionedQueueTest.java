@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.matrix.Wire;
+import io.carillon.topic.Partitions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,6 +165,24 @@ class PartitionedQueueTest {
         bench.run(3_000);
 
         assertEquals(8, bench.status().messages());
+    }
+
+    @Test
+    void anUnfinishedJobWhoseKeyStaysDelaysNoAddedPartition() {
+        assertEquals(0, Partitions.indexOf("q/0".hashCode(), 1, 2));
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.partitions = 1;
+        bench.inflight = 32;
+        bench.start(false);
+        bench.publish(1, 1, 4);
+        SimWorker worker = bench.worker().taking(SimWorker.FOREVER);
+        bench.partitions = 2;
+        bench.declare();
+        bench.run(8_000);
+        bench.publish(20, 20, 4);
+        bench.run(1_000);
+
+        assertEquals(21, worker.open.size());
     }
 
     @Test
