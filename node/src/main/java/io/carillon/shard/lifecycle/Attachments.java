@@ -317,8 +317,8 @@ public final class Attachments {
             if (willDue) {
                 sessions.replaced(client, old != null && old.delaysWill());
             }
-        } else if (resumed && row != null && row.hasWill() && row.willDelaySeconds() == 0) {
-            // The former leader stored the end of the connection, but not the will's own row.
+        } else if (resumed && row != null && sessions.isWillDue(row)) {
+            // Its tick is still to come, or a former leader stored only the connection's end.
             sessions.publishWill(client);
         }
         if (!resumed) {

@@ -124,6 +124,15 @@ final class SessionExpiry {
         }
     }
 
+    /** Whether the next tick would publish an offline client's will. */
+    boolean isWillDue(SessionRow row) {
+        return row.hasWill()
+                && (row.willDelaySeconds() == 0
+                        || (!shard.clock().timersPaused()
+                                && row.willAtMillis() <= shard.clock().earliestMillis()
+                                && hasFollowedClock()));
+    }
+
     /** Who had left before the clock skipped a time has that much longer. */
     private void followClock() {
         long by = shard.clock().skippedMillis() - skippedMillis;

@@ -453,6 +453,10 @@ public final class Sessions implements EvictedSessions.Host {
         return row != null && !client.isConnected() && row.isOver(expiry::hasPassed);
     }
 
+    boolean isWillDue(SessionRow offline) {
+        return expiry.isWillDue(offline);
+    }
+
     /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
     public void end(Client client) {
         publishWill(client);

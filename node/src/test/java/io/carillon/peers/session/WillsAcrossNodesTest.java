@@ -57,6 +57,21 @@ class WillsAcrossNodesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {900, 1_100})
+    void aReturnBetweenTwoTicksCancelsOnlyAWillThatIsNotDue(int offlineMillis) {
+        TestConnection former =
+                TestConnection.ask(second, "c", Options.DURABLE.will("will/c", "c", 1));
+        cluster.advanceMillis(300);
+        former.vanish();
+        cluster.advanceMillis(offlineMillis);
+        assertEquals(List.of(), wills());
+
+        TestConnection.ask(third, "c", Options.DURABLE);
+        cluster.advanceMillis(2_000);
+        assertEquals(offlineMillis < 1_000 ? List.of() : List.of("c"), wills());
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLeaderThatIsAloneWithItsOpinionPublishesNone(boolean durable) {
         TestConnection client = TestConnection.ask(second, "c", options(durable));
