@@ -13,6 +13,7 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Fault;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,7 @@ public final class DeliveryCheck {
             if (index <= 0
                     || message.sentAt < run.fullGuaranteesFrom
                             && (message.transmissions > 1 || !message.isImmediate())
+                    || run.plan.has(Fault.LEADER_TRANSFER) && mayBeRenumbered(message)
                     || (!survivesFaults || mayRepeatAfterFault(delivery))
                             && !run.timeline.isCalm(message.sentAt, delivery.at)) {
                 continue;
@@ -124,18 +126,22 @@ public final class DeliveryCheck {
         }
     }
 
-    /**
-     * A message is sent at QoS 0 before its number is durable, and P5 does not cover it. Below
-     * feature level 3, a rejected QoS 2 message gets a new number, also when its node repeats it to
-     * a new leader.
-     */
+    /** A message is sent at QoS 0 before its number is durable, and P5 does not cover it. */
     private boolean mayRepeatAfterFault(Delivery delivery) {
         Published message = delivery.message;
         return delivery.qos == QoS.AT_MOST_ONCE
                         && (message.qos != QoS.AT_MOST_ONCE || !message.isImmediate())
-                || message.qos == QoS.EXACTLY_ONCE
-                        && message.sentAt < run.fullGuaranteesFrom
-                        && !run.limitedFilters.isEmpty();
+                || mayBeRenumbered(message);
+    }
+
+    /**
+     * Below feature level 3, a rejected QoS 2 message gets a new number, also when its node repeats
+     * it to a new leader.
+     */
+    private boolean mayBeRenumbered(Published message) {
+        return message.qos == QoS.EXACTLY_ONCE
+                && message.sentAt < run.fullGuaranteesFrom
+                && !run.limitedFilters.isEmpty();
     }
 
     /** Judges first arrivals, except those of messages that the broker never accepted. */
