@@ -416,7 +416,12 @@ final class Check {
         long until = context.nanos() + TimeUnit.SECONDS.toNanos(options.seconds);
         if (target != null && !options.faults.isEmpty()) {
             Schedule schedule =
-                    new Schedule(options.seed, options.faults, options.nodes, options.together);
+                    new Schedule(
+                            options.seed,
+                            options.faults,
+                            options.nodes,
+                            options.together,
+                            1_000L * options.restSeconds);
             Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
                 if (options.diskScenario) {

@@ -80,6 +80,13 @@ final class CheckOptions {
     boolean together;
 
     @Option(
+            names = "--rest",
+            paramLabel = "SECONDS",
+            description =
+                    "extra time before each fault, for a restarted JVM to warm up (${DEFAULT-VALUE})")
+    int restSeconds;
+
+    @Option(
             names = "--disk-scenario",
             description =
                     "fills one disk for --seconds, corrupts the second, slows the third, then fills all; takes --disks")

@@ -60,6 +60,7 @@ public final class Schedule {
     private final Random random;
     private final int nodes;
     private final boolean together;
+    private final long restMillis;
 
     /** Those that are to come again. */
     private final List<FaultKind> kinds;
@@ -74,6 +75,15 @@ public final class Schedule {
      * @param together whether half of the time two come at once
      */
     public Schedule(long seed, List<FaultKind> kinds, int nodes, boolean together) {
+        this(seed, kinds, nodes, together, 0);
+    }
+
+    /**
+     * @param restMillis is added to each gap
+     */
+    public Schedule(
+            long seed, List<FaultKind> kinds, int nodes, boolean together, long restMillis) {
+        this.restMillis = restMillis;
         this.random = new Random(seed);
         this.kinds = new ArrayList<>(kinds);
         this.nodes = nodes;
@@ -89,7 +99,7 @@ public final class Schedule {
                         ? random.nextInt(CALM_MILLIS_MIN, CALM_MILLIS_MAX)
                         : random.nextInt(GAP_MILLIS_MIN, GAP_MILLIS_MAX);
         boolean mixed = !upgraded.isEmpty() && kinds.contains(FaultKind.UPGRADE);
-        return mixed ? Math.max(millis, MIXED_MILLIS_MIN) : millis;
+        return restMillis + (mixed ? Math.max(millis, MIXED_MILLIS_MIN) : millis);
     }
 
     /** From now on nothing comes but upgrades, until all nodes have the other program. */

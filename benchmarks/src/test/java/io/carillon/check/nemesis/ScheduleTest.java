@@ -33,6 +33,14 @@ class ScheduleTest {
     }
 
     @Test
+    void aRestLengthensTheGapsAndKeepsTheFaults() {
+        Schedule plain = new Schedule(7, List.of(FaultKind.KILL), NODES, false);
+        Schedule rested = new Schedule(7, List.of(FaultKind.KILL), NODES, false, 30_000);
+        assertEquals(plain.gapMillis() + 30_000, rested.gapMillis());
+        assertEquals(plain.next(), rested.next());
+    }
+
+    @Test
     void everyKindComesAsOften() {
         int kinds = FaultKind.all(NODES, EnumSet.allOf(Requirement.class)).size();
         assertEquals(kinds, drawn(1, false, kinds).stream().distinct().count());
