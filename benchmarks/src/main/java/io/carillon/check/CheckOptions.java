@@ -247,6 +247,9 @@ final class CheckOptions {
         boolean ownsBrokers = brokers.isEmpty() || !command.isEmpty();
         faults = parseFaults(faultList.isEmpty() && !ownsBrokers ? "none" : faultList);
         require(
+                restSeconds >= 0 && (restSeconds == 0 || restSeconds < seconds),
+                "--rest must be 0 or more, and less than --seconds");
+        require(
                 ownsBrokers || faults.isEmpty(),
                 "cannot inject faults into external brokers: use --faults none, or --command");
         require(
