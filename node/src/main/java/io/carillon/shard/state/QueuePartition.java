@@ -8,6 +8,7 @@ import io.carillon.session.Outbox;
 import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Publication;
+import io.carillon.storage.StorageException;
 import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.List;
@@ -173,13 +174,16 @@ public final class QueuePartition {
         if (outbox.size().messages() == 0 || outbox.oldestSeq() >= endSeq) {
             return true;
         }
-        List<Queued> page = outbox.peek(scannedSeq, SCAN_ENTRIES, SCAN_BYTES);
-        if (page.isEmpty()) {
-            page =
-                    outbox.peek(
-                            scannedSeq,
-                            1,
-                            Long.MAX_VALUE); // the byte limit also counts finished messages
+        List<Queued> page;
+        try {
+            page = outbox.peek(scannedSeq, SCAN_ENTRIES, SCAN_BYTES);
+            // The byte limit also counts finished messages.
+            if (page.isEmpty()) {
+                page = outbox.peek(scannedSeq, 1, Long.MAX_VALUE);
+            }
+        } catch (StorageException _) {
+            // The queue's reader reports it, and the rest of the shard's tick must run.
+            return false;
         }
         for (Queued entry : page) {
             Message message = entry.message();
