@@ -49,6 +49,9 @@ public final class Outbox {
     /** False if the queue certainly has no withheld messages, which saves the lookup. */
     private boolean withholds;
 
+    /** Whether the removal of an unsent message may not be durable yet. */
+    private boolean removedUnsent;
+
     private @Nullable OutboxSender sender;
 
     /**
@@ -265,6 +268,7 @@ public final class Outbox {
     /** So many messages are durably done with. */
     public void settled(long done) {
         settledEver = Math.max(settledEver, done);
+        removedUnsent &= isUnsettled();
     }
 
     /** The message at this place, and all before it, are durable. */
@@ -280,7 +284,7 @@ public final class Outbox {
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
         sender = new OutboxSender(this, ready, Math.min(receiveMaximum, limits.inflightMax()));
-        if (droppedSeq > sentSeq) {
+        if (droppedSeq > sentSeq || removedUnsent) {
             sender.dropped();
         }
     }
@@ -408,6 +412,12 @@ public final class Outbox {
         }
         QueueTrimmer.abandonPacketId(this, queued);
         leave(queued.seq(), queued.bytes(), exit, effects);
+        if (queued.seq() >= sentSeq) {
+            removedUnsent = true;
+            if (sender != null) {
+                sender.dropped();
+            }
+        }
     }
 
     /** Removes a message that {@link #peek} has returned, by its position and size. */

@@ -45,6 +45,7 @@ public final class OutboxSender {
     private long releasedAt;
 
     private boolean paused;
+    private boolean pauseUnconfirmed;
     private boolean rewound;
     private boolean hasWithheld;
 
@@ -137,6 +138,16 @@ public final class OutboxSender {
     /** Sends nothing until {@link #rewind}. */
     public void pause() {
         paused = true;
+        pauseUnconfirmed = true;
+    }
+
+    /** True once per {@link #pause}, when the last message of this pass has been sent. */
+    public boolean tryConfirmPause() {
+        if (!pauseUnconfirmed || awaitsDrops()) {
+            return false;
+        }
+        pauseUnconfirmed = false;
+        return true;
     }
 
     /** Starts over at the oldest message. The connection has returned all that it did not send. */

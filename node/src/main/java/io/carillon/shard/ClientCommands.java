@@ -246,14 +246,13 @@ final class ClientCommands {
 
     void recheck(Client client, DurableSession session, SessionCommand.Recheck step) {
         OutboxSender sender = session.outbox().sender();
-        ClientChannel channel = client.listening();
-        if (sender == null || channel == null) {
+        if (sender == null || client.listening() == null) {
             return;
         }
         switch (step) {
             case PAUSE -> {
                 sender.pause();
-                channel.paused();
+                scheduler.confirmPause(client, session);
             }
             case REWIND -> {
                 sender.rewind();

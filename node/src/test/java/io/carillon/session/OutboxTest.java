@@ -19,12 +19,14 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way of messages to the client of a durable session. */
 class OutboxTest {
@@ -268,6 +270,41 @@ class OutboxTest {
 
         assertEquals(List.of("publish t=1 q1 #2"), bench.pump());
         assertEquals(List.of("publish t=3 q1 #4"), bench.acknowledge(new Puback(2)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMessageWaitsUntilARemovalFromTheMiddleIsDurable(boolean connected) {
+        bench = SessionBench.of(8);
+        for (int i = 0; i < 3; i++) {
+            bench.offer("" + i, AT_LEAST_ONCE);
+        }
+        if (connected) {
+            bench.session.attach(8);
+        }
+        bench.session
+                .outbox()
+                .remove(bench.stored.ceilingEntry(1L).getValue(), QueueExit.EXPIRED, bench);
+
+        assertEquals(List.of(), connected ? bench.pump() : bench.attach(8)); // ends with a commit
+        assertEquals(List.of("publish t=0 q1 #1", "publish t=2 q1 #3"), bench.pump());
+    }
+
+    /** Sent after the rewind, they would overtake the withheld messages of their topics. */
+    @Test
+    void aPauseIsConfirmedAfterTheMessagesThatWaitForADrop() {
+        bench = new SessionBench(new QueueLimits(2, 1_000, true, 1));
+        for (int i = 0; i < 3; i++) {
+            bench.offer("" + i, AT_LEAST_ONCE);
+        }
+        bench.attach(1);
+        OutboxSender sender = Objects.requireNonNull(bench.session.outbox().sender());
+        sender.pause();
+
+        assertFalse(sender.tryConfirmPause());
+        assertEquals(List.of("publish t=1 q1 #2"), bench.pump());
+        assertTrue(sender.tryConfirmPause());
+        assertFalse(sender.tryConfirmPause());
     }
 
     /** Whoever is not sent yet is dropped, never whoever waits to be sent again. */

@@ -76,6 +76,15 @@ public final class SendScheduler {
         }
     }
 
+    /** Tells the connection once a pause has taken effect. */
+    public void confirmPause(Client client, DurableSession session) {
+        OutboxSender sender = session.outbox().sender();
+        ClientChannel channel = client.listening();
+        if (sender != null && channel != null && sender.tryConfirmPause()) {
+            channel.paused();
+        }
+    }
+
     private void run() {
         List<Client> now = new ArrayList<>();
         while (now.size() < TURN_CLIENTS_MAX && !due.isEmpty()) {
@@ -94,6 +103,7 @@ public final class SendScheduler {
                 ClientEffects effects = new ClientEffects(shard, client);
                 session.outbox().sendQueued(nowMillis, effects);
                 effects.flush();
+                confirmPause(client, session);
                 if (shard.queues().isMemoryFull()) {
                     forgetReadAhead();
                 }
