@@ -464,7 +464,8 @@ public final class ConnectedStage implements Stage {
         DisconnectReason why =
                 sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
         if (session instanceof TransientLink here) {
-            here.leaveWorkQueues(why, keepAliveSeconds());
+            here.leaveWorkQueues(
+                    isOutage(reason) ? DisconnectReason.NODE_LOST : why, keepAliveSeconds());
         }
         boolean presence = broker.features().shards().presence().getAsBoolean();
         // The shard's node may learn of a revocation later than this one.
@@ -474,6 +475,14 @@ public final class ConnectedStage implements Stage {
                         dropWill || revoked || willWithdrawn || isWillRevoked(),
                         sessionExpirySeconds,
                         presence ? why : null));
+    }
+
+    /** Whether the broker ended the connection for trouble of its own, which no job has caused. */
+    private boolean isOutage(ReasonCode reason) {
+        return !sentDisconnect
+                && (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                        || reason == ReasonCode.SERVER_UNAVAILABLE
+                        || reason == ReasonCode.SERVER_BUSY);
     }
 
     /** The shard checks wills too, but a leader of release 5675f2ef may miss a user's rules. */

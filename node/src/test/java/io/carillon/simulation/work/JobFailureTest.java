@@ -150,6 +150,32 @@ class JobFailureTest {
     }
 
     @Test
+    void aDisconnectAfterAPartitionIsNoFailureOfAJob() {
+        bench.deliveries = 1;
+        bench.start(true);
+        bench.publish(1);
+        SimWorker worker = bench.worker().taking(SimWorker.FOREVER);
+        int node = (bench.leader() + 1) % 3;
+        worker.node = node;
+        bench.await(() -> !worker.open.isEmpty());
+        bench.nodes.cut(node, (node + 1) % 3);
+        bench.nodes.cut(node, (node + 2) % 3);
+        bench.run(4_000);
+        bench.nodes.heal();
+        // It gets the job again while its node still waits for the lease.
+        bench.nodes.cut(node, (node + 1) % 3);
+        bench.await(() -> worker.received.size() == 2);
+        bench.nodes.heal();
+        bench.await(() -> worker.disconnect != null);
+        worker.taking(0);
+        bench.run(8_000);
+
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, worker.disconnect);
+        assertEquals(List.of(1, 1, 1), worker.counts());
+        assertEquals(List.of(0), bench.finished);
+    }
+
+    @Test
     void theLossOfAWorkersNodeIsNoFailureOfItsJob() {
         bench.deliveries = 1;
         bench.start(true);
