@@ -65,12 +65,22 @@ public sealed interface SessionCommand
      *
      * @param dropWill true after a normal DISCONNECT
      * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
-     * @param reason from a connection that has presence events; else null
+     * @param reason from a connection that has presence events or got no CONNACK; else null
      */
     record Detach(boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason)
             implements SessionCommand {
         public Detach(boolean dropWill, long sessionExpirySeconds) {
             this(dropWill, sessionExpirySeconds, null);
+        }
+
+        /** The connection has closed before its CONNACK. */
+        public static Detach unanswered(long sessionExpirySeconds) {
+            return new Detach(true, sessionExpirySeconds, DisconnectReason.CONNECTION_LOST);
+        }
+
+        /** Whether the client has vanished, though this connection's will must not be published. */
+        public boolean isLostWithoutWill() {
+            return dropWill && reason == DisconnectReason.CONNECTION_LOST;
         }
     }
 }

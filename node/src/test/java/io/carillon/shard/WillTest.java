@@ -151,6 +151,30 @@ class WillTest {
         assertEquals(NOTHING, wills());
     }
 
+    @Test
+    void aDelayedWillReturnsIfTheNextConnectionEndsBeforeItsConnack() {
+        TestClient.connect(node, "d", DELAYED).vanish();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            TestClient next = TestClient.connect(node, "d", DURABLE.will("will", "unheard", 0));
+            node.shards.execute("d", next.channel.attachment(), Detach.unanswered(-1));
+            node.advanceSeconds(2);
+        }
+        assertEquals(NOTHING, wills());
+        crash();
+        node.advanceSeconds(100);
+        assertEquals(BYE, wills());
+    }
+
+    @Test
+    void aDelayedWillStaysCancelledAfterADisconnect() {
+        TestClient.connect(node, "d", DELAYED).vanish();
+        TestClient.connect(node, "d", DELAYED).leave();
+        TestClient next = TestClient.connect(node, "d", DELAYED);
+        node.shards.execute("d", next.channel.attachment(), Detach.unanswered(-1));
+        node.advanceSeconds(100);
+        assertEquals(NOTHING, wills());
+    }
+
     /** [MQTT-3.1.2-8]: the end of the session is the latest moment. */
     @Test
     void aDelayedWillIsPublishedWhenTheSessionEnds() {

@@ -336,7 +336,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     .execute(
                             agreed.clientId(),
                             attached.attachment(),
-                            new Detach(true, attached.unheardExpiry()));
+                            Detach.unanswered(attached.unheardExpiry()));
             return;
         }
         connection.deliveryLoop().timeouts().clear(this);

@@ -211,7 +211,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                             var durable,
                             _) -> {
                 Attached attached = new Attached(attachment, present, durable);
-                peers.tell(from, new Command(number, new Detach(true, attached.unheardExpiry())));
+                peers.tell(from, new Command(number, Detach.unanswered(attached.unheardExpiry())));
             }
             case Close close -> {
                 // Or it says itself how it ended, once it knows whom to tell.

@@ -125,7 +125,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
             shards.execute(
                     clientId(),
                     attached.attachment(),
-                    new SessionCommand.Detach(true, attached.unheardExpiry()));
+                    SessionCommand.Detach.unanswered(attached.unheardExpiry()));
             return;
         }
         answer = attached;

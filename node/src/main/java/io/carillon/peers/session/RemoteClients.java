@@ -265,7 +265,7 @@ final class RemoteClients {
         channel.attachment = attachment;
         if (channel.gone) {
             // The client never heard of it: its will is not published.
-            shards.execute(channel.clientId(), attachment, new Detach(true, -1));
+            shards.execute(channel.clientId(), attachment, Detach.unanswered(-1));
         } else {
             tell(
                     channel,

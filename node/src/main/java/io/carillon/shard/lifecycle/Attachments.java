@@ -52,6 +52,7 @@ public final class Attachments {
     private final TakeoverBarrier barrier;
     private final ConnectProbes probes;
     private final Presence presence;
+    private final CancelledWills cancelledWills;
     private long lastAttachment;
 
     /** Numbers above this one were given by this leadership. */
@@ -65,6 +66,7 @@ public final class Attachments {
             BiConsumer<AttachRequest, ProbeVerdict> probed) {
         this.probes = new ConnectProbes(shard, probed);
         this.presence = presence;
+        this.cancelledWills = new CancelledWills(shard);
         this.shard = shard;
         this.sessions = sessions;
         this.scheduler = scheduler;
@@ -146,6 +148,7 @@ public final class Attachments {
             announcedAnew(client);
         } else if (client != null) {
             takeOver(client, resumed);
+            cancelledWills.remember(client);
         }
         begin(request, present, durable, stored);
     }
@@ -296,6 +299,10 @@ public final class Attachments {
     private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
         presence.disconnected(client.id, DisconnectReason.of(reason));
         ClientChannel old = client.channel;
+        if (client.answered) {
+            cancelledWills.forget(client.id);
+        }
+
         if (old != null && !client.answered && Sessions.willBytes(client) > 0) {
             sessions.renew(client, client.principal, true); // no CONNACK, so no will
         }
@@ -488,13 +495,15 @@ public final class Attachments {
             sessions.replacedEnded(attachment, dropWill);
             return;
         }
+        boolean restored = end.isLostWithoutWill() && cancelledWills.restore(client);
+        cancelledWills.forget(clientId);
         boolean lazily = mayStoreLazily(client, client.channel, end);
         disconnect(client);
         // Without a reason, it closed before CONNACK or its node is gone.
         DisconnectReason implied =
                 dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
         presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
-        sessions.disconnected(client, dropWill, end.sessionExpirySeconds(), lazily);
+        sessions.disconnected(client, dropWill && !restored, end.sessionExpirySeconds(), lazily);
         probes.detached(clientId);
     }
 
@@ -521,6 +530,7 @@ public final class Attachments {
     public void tick() {
         barrier.tick();
         probes.tick();
+        cancelledWills.tick();
     }
 
     /** The connection has another way to this shard: nothing goes by the former one any more. */
