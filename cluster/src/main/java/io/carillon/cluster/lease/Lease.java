@@ -6,9 +6,12 @@ import io.carillon.cluster.link.peer.HeartbeatPayload;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -60,6 +63,9 @@ public final class Lease implements HeartbeatPayload, Executor {
     private View view;
     private @Nullable View reachable;
     private boolean resumed;
+
+    /** The nodes that have left the view since this one last agreed to a peer's. */
+    private final Set<NodeId> dropped = new HashSet<>();
 
     /** What others agreed to of what was said until then does not count. */
     private long doubtedMillis = ENDED;
@@ -261,6 +267,8 @@ public final class Lease implements HeartbeatPayload, Executor {
             loading = false;
         }
         if (!now.equals(view)) {
+            dropped.addAll(view.names());
+            dropped.removeAll(now.names());
             view = now;
             compareTerms();
             discord.changed(now, self, nowMillis());
@@ -304,6 +312,10 @@ public final class Lease implements HeartbeatPayload, Executor {
             return false;
         }
         promises.add(peer, incarnation, view, usedBy(peer, terms), now);
+        if (!dropped.isEmpty() && view.isMajority()) {
+            dropped.stream().sorted(Comparator.comparing(NodeId::name)).forEach(standing::excluded);
+            dropped.clear();
+        }
         return true;
     }
 

@@ -20,6 +20,9 @@ public interface PeerStatus {
     /** The lease has ended: what this node knows may be old. */
     void lapsed();
 
+    /** This node has agreed that a quorum goes on without the other. */
+    default void excluded(NodeId node) {}
+
     /** What is asked of this node is asked anew: whom it counts on has changed. */
     void changed();
 

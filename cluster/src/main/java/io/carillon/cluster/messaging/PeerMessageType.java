@@ -82,8 +82,11 @@ public final class PeerMessageType {
      */
     public static final byte RETAINED_VACANCY = 27;
 
+    /** The node has agreed on a view without the receiver, which supports feature level 4; kept. */
+    public static final byte EXCLUDED = 28;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 28;
+    static final int COUNT = 29;
 
     private PeerMessageType() {}
 }

@@ -40,6 +40,7 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
                         terms,
                         new TrustedPeers(
                                 members,
+                                host.ends().sender(),
                                 new CoalescedBroadcast(
                                         host.loop(), members::size, host.links()::beatNow),
                                 wants,

@@ -5,9 +5,12 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.lease.PeerStatus;
 import io.carillon.cluster.lease.View;
+import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrustedPeers implements PeerStatus {
     private static final int SHORT_TERMS_LEVEL = 3;
+    private static final int EXCLUSION_LEVEL = 4;
 
     private final Members members;
+    private final PeerSender sender;
     private final Runnable heartbeat;
     private final RouteProtocol wants;
     private final Runnable doubt;
@@ -41,6 +46,7 @@ final class TrustedPeers implements PeerStatus {
      */
     TrustedPeers(
             Members members,
+            PeerSender sender,
             Runnable heartbeat,
             RouteProtocol wants,
             PeerMessageDispatcher dispatcher,
@@ -48,6 +54,7 @@ final class TrustedPeers implements PeerStatus {
             Runnable doubt) {
         this.terms = terms;
         this.members = members;
+        this.sender = sender;
         this.heartbeat = heartbeat;
         this.wants = wants;
         this.doubt = doubt;
@@ -105,6 +112,15 @@ final class TrustedPeers implements PeerStatus {
     public void lapsed() {
         wants.askAnew();
         doubt.run();
+    }
+
+    /** A node that is no longer a member learns it from {@link PeerMessageType#MET}. */
+    @Override
+    public void excluded(NodeId node) {
+        Peer peer = members.find(node);
+        if (peer != null && peer.featureLevel() >= EXCLUSION_LEVEL) {
+            sender.offer(node, Delivery.KEPT, PeerMessageType.EXCLUDED, new byte[0]);
+        }
     }
 
     @Override

@@ -239,6 +239,7 @@ final class ClusterProtocols {
                         others::isLeaving);
 
         dispatcher.members(others::isThere);
+        dispatcher.on(PeerMessageType.EXCLUDED, (_, _) -> missed.excluded());
         dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
         dispatcher.on(
                 PeerMessageType.MET,

@@ -28,6 +28,7 @@ public final class MissedMessages {
     private final Set<NodeId> restarted = new HashSet<>();
 
     private boolean possible;
+    private boolean excluded;
 
     /**
      * Nothing was missed.
@@ -59,16 +60,22 @@ public final class MissedMessages {
         }
     }
 
+    /** A node has let another go on without this one, though it may not have given it up itself. */
+    public void excluded() {
+        excluded |= !isHeld.getAsBoolean();
+    }
+
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
     public void resumed() {
         if (possible || mayBeForgotten()) {
             disconnect.run();
         }
         possible = false;
+        excluded = false;
         restarted.clear();
     }
 
-    /** Whether the restarted and absent nodes could have formed a quorum. */
+    /** Whether a restarted or absent node could have had a quorum without this one. */
     private boolean mayBeForgotten() {
         long witnesses =
                 met.keySet().stream()
@@ -78,6 +85,7 @@ public final class MissedMessages {
                                                 && isMember.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
-        return !restarted.isEmpty() && size - 1 - witnesses > size / 2;
+        long silent = size - 1 - witnesses;
+        return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
     }
 }

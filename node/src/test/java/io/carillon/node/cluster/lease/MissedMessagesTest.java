@@ -59,6 +59,27 @@ class MissedMessagesTest {
         assertEquals(1, ended);
     }
 
+    @Test
+    void anAbsentNodeCountsOnlyIfAnotherGaveItAQuorum() {
+        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        meets(1);
+        held = false;
+        missed.excluded();
+        resume();
+        assertEquals(0, ended, "all are there to say so");
+
+        witnessIsUp = false;
+        missed.excluded();
+        held = false;
+        resume();
+        assertEquals(0, ended, "the lease outlasted it");
+
+        held = false;
+        missed.excluded();
+        resume();
+        assertEquals(1, ended);
+    }
+
     /** That one was cut off itself, and answered nobody. */
     @Test
     void whoHoldsTheLeaseHasMissedNothing() {
