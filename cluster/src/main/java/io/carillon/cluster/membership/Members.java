@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>The size</b> that the majority is taken of is the largest of: what this node and those in
  * reach are configured to expect, and the largest number of nodes that were there at once since
  * this node started. A number that only grows is safe while nodes with an old and a new setting run
- * side by side; {@link #resize} is the separate act that lowers it, until a node comes that is
+ * side by side; {@link #resize} is the separate act that lowers it, until a node starts that is
  * configured to expect more. Only configuration is kept over a restart: a remembered size would
  * need a way to forget it that a person finds at night.
  *
@@ -66,6 +67,10 @@ public final class Members {
     private final Map<NodeId, Long> missing = new HashMap<>();
 
     private Set<Incarnation> suspended = Set.of();
+
+    /** Their configured size is outdated, also when they return from a partition. */
+    private Set<Incarnation> resized = Set.of();
+
     private long looks;
     private boolean looksAgain;
 
@@ -178,6 +183,7 @@ public final class Members {
                             + " nodes are running; stop the departing nodes first");
         }
         size = nodes;
+        resized = present.values().stream().map(Peer::incarnation).collect(Collectors.toSet());
         LOG.info("cluster size changed to {} nodes", nodes);
         tellMajority();
     }
@@ -242,7 +248,7 @@ public final class Members {
         settings.update(cards);
         configured = cards.stream().mapToInt(MemberCard::size).reduce(self.size(), Math::max);
         cards.stream()
-                .filter(card -> !isKnown(card))
+                .filter(card -> !isKnown(card) && !resized.contains(card.incarnation()))
                 .forEach(card -> size = Math.max(size, card.size()));
         size = Math.max(size, cards.size());
         Set<NodeId> kept = kept(admission.accepted());

@@ -224,6 +224,22 @@ class MembersTest {
     }
 
     @Test
+    void aShrunkClusterKeepsItsSizeThroughAPartition() {
+        update(card(1), card(2, 1, 5));
+        on(
+                () -> {
+                    members.resize(3);
+                    return null;
+                });
+        update(card(1));
+        update(card(1), card(2, 1, 5));
+        assertTrue(members.hasMajority());
+
+        update(card(1), card(2, 2, 5));
+        assertEquals(5, members.size(), "a restart applies the configuration");
+    }
+
+    @Test
     void whoIsRefusedDoesNotCount() {
         listen();
         update(card(1), withShards(card(2), 8));
