@@ -172,8 +172,14 @@ public final class DeliveryCheck {
 
     /** P4 covers a rejected and resent message only for MQTT 3.x, and once finalized. */
     private boolean mayBeOvertaken(Published message) {
-        return message.transmissions > 1
-                && (message.version.hasProperties() || message.sentAt < run.resendsOrderedFrom)
+        boolean unfinalized = message.sentAt < run.resendsOrderedFrom;
+        // Its node resends it too, to a new leader.
+        boolean resent =
+                message.transmissions > 1
+                        || unfinalized
+                                && !run.timeline.isCalm(message.sentAt, message.acknowledgedAt);
+        return resent
+                && (message.version.hasProperties() || unfinalized)
                 && (run.limitedFilters.stream().anyMatch(message::matches)
                         || metFullDisks(message));
     }
