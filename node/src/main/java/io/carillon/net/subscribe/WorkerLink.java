@@ -53,6 +53,7 @@ final class WorkerLink implements ClientChannel {
     private final Subscription subscription;
     private final String workerId;
     private final int[] identifiers;
+    private final JobGate gate;
     private final List<Packet> reports = new ArrayList<>();
     private final RecallMarker recallMarker = new RecallMarker();
 
@@ -180,6 +181,7 @@ final class WorkerLink implements ClientChannel {
         this.broker = broker;
         this.subscriber = subscriber;
         this.worker = worker;
+        this.gate = new JobGate(connection, broker.sessions(), this::receive);
         this.subscription = worker.subscription();
         this.workerId = queue.partitions().get(partition).workerId();
         this.config = queue.config();
@@ -405,7 +407,8 @@ final class WorkerLink implements ClientChannel {
     @AnyThread
     @Override
     public void send(List<Packet> packets) {
-        post(() -> packets.forEach(this::receive));
+        boolean leased = broker.sessions().holdsLease();
+        post(() -> gate.pass(packets, leased));
     }
 
     private void receive(Packet packet) {
@@ -432,6 +435,7 @@ final class WorkerLink implements ClientChannel {
         post(
                 () -> {
                     returnUnsent();
+                    gate.clear();
                     orphans.addAll(open);
                     watchOrphans();
                     open.clear();

@@ -253,6 +253,7 @@ final class ClusterProtocols {
     private ReadinessMonitor gateByLease() {
         Lease lease = leasing.lease();
         parts.publishGate().setLease(lease);
+        traffic.serving().setLease(lease);
         traffic.lanes().forEach(each -> each.gate().setLease(lease));
         return new ReadinessMonitor(
                 loop,

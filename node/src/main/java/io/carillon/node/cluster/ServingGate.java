@@ -1,5 +1,6 @@
 package io.carillon.node.cluster;
 
+import io.carillon.cluster.lease.Lease;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.LaneId;
@@ -31,6 +32,7 @@ final class ServingGate implements SessionOwner {
     private final LaneDelivery dispatcher;
     private final Shards shards;
     private final PauseDetector pauses;
+    private volatile @Nullable Lease lease;
     private volatile @Nullable Obstacle obstacle =
             new Obstacle(
                     ReasonCode.SERVER_UNAVAILABLE,
@@ -57,6 +59,16 @@ final class ServingGate implements SessionOwner {
         this.shards = shards;
         this.dispatcher = dispatcher;
         this.pauses = pauses;
+    }
+
+    void setLease(Lease granted) {
+        lease = granted;
+    }
+
+    @Override
+    public boolean holdsLease() {
+        Lease granted = lease;
+        return granted != null && granted.isHeld();
     }
 
     PauseDetector pauses() {

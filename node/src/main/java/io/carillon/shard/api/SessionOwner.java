@@ -69,4 +69,9 @@ public interface SessionOwner {
 
     /** The disk that has no room for messages now, for people; null if all have. */
     @Nullable String fullDisk();
+
+    /** False while this node's clients may have been taken over elsewhere without its knowledge. */
+    default boolean holdsLease() {
+        return true;
+    }
 }

@@ -154,6 +154,20 @@ class JobFailureTest {
         bench.deliveries = 1;
         bench.start(true);
         bench.publish(1);
+        SimWorker worker = bench.worker().taking(1_000);
+        bench.await(() -> !worker.open.isEmpty());
+        bench.nodes.machine(worker.node).clients().connections().messagesMissed();
+        bench.awaitFinished(1);
+
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, worker.disconnect);
+        assertEquals(List.of(1, 1), worker.counts());
+    }
+
+    @Test
+    void aWorkerGetsNoJobWhileItsNodeHasNoLease() {
+        bench.deliveries = 1;
+        bench.start(true);
+        bench.publish(1);
         SimWorker worker = bench.worker().taking(SimWorker.FOREVER);
         int node = (bench.leader() + 1) % 3;
         worker.node = node;
@@ -162,16 +176,17 @@ class JobFailureTest {
         bench.nodes.cut(node, (node + 2) % 3);
         bench.run(4_000);
         bench.nodes.heal();
-        // It gets the job again while its node still waits for the lease.
+        // It reaches the leader again while its node still waits for the lease.
         bench.nodes.cut(node, (node + 1) % 3);
-        bench.await(() -> worker.received.size() == 2);
+        bench.run(1_500);
+        assertEquals(1, worker.received.size());
         bench.nodes.heal();
         bench.await(() -> worker.disconnect != null);
         worker.taking(0);
         bench.run(8_000);
 
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, worker.disconnect);
-        assertEquals(List.of(1, 1, 1), worker.counts());
+        assertEquals(List.of(1, 1), worker.counts());
         assertEquals(List.of(0), bench.finished);
     }
 
