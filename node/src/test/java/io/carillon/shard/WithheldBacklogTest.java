@@ -5,6 +5,8 @@ import static io.carillon.mqtt.packet.QoS.EXACTLY_ONCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueLimits;
@@ -12,8 +14,10 @@ import io.carillon.session.QueueSize;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +94,30 @@ class WithheldBacklogTest {
         publish(qos, 2_000, 2_100, "x");
         expect("x", 0, 2_100);
         assertEquals(new QueueSize(0, 0, 0), client.queue());
+    }
+
+    /** After a failover, its connection would take the message for one that it has delivered. */
+    @Test
+    void aRecentPacketIdentifierIsNotReservedAgainAfterACrash() {
+        start();
+        Set<Integer> used = new HashSet<>();
+        for (int round = 0; round < 2; round++) {
+            publish(AT_LEAST_ONCE, 0, 5, "x");
+            client.drain();
+            for (String denied : List.of("x", "")) {
+                client.recheck(denied);
+                client.drain();
+            }
+            expect("x", 0, 5);
+            for (Packet each : client.connection().channel.sent) {
+                assertTrue(
+                        !(each instanceof Publish sent) || used.add(sent.packetId()),
+                        "reused: " + each);
+            }
+            node.advanceSeconds(2);
+            node = node.crash();
+            client.reconnect(node, "x");
+        }
     }
 
     @Test

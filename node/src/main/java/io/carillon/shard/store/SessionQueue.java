@@ -256,7 +256,7 @@ final class SessionQueue {
                         head,
                         beyond.ranges(),
                         released.ranges(),
-                        withheld == null || withheld.isEmpty() ? null : withheld.state(),
+                        withheld == null ? null : withheld.state(),
                         expiry),
                 gone);
     }

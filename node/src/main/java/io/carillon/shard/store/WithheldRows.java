@@ -73,7 +73,14 @@ final class WithheldRows implements WithheldMessages {
         return messages == 0 && packetIds.isEmpty();
     }
 
-    WithheldState state() {
+    /**
+     * The counter outlives the messages: after a failover, a connection acknowledges a repeated
+     * identifier itself.
+     */
+    @Nullable WithheldState state() {
+        if (isEmpty()) {
+            return idCounter == 0 ? null : new WithheldState(0, 0, 0, 0, idCounter, Map.of());
+        }
         return new WithheldState(
                 messages, bytes, firstSeq, endSeq, idCounter, new TreeMap<>(packetIds));
     }
@@ -250,8 +257,9 @@ final class WithheldRows implements WithheldMessages {
 
     @Override
     public boolean reserveUnused(long seq, long sentSeq) {
+        long base = Math.max(sentSeq, queue.head()); // a new leader's sentSeq may lag
         for (int tries = 0; tries < 2 * ID_RANGE; tries++) {
-            long position = sentSeq + ID_RANGE / 2 + idCounter++ % ID_RANGE;
+            long position = base + ID_RANGE / 2 + idCounter++ % ID_RANGE;
             int id = Queued.packetIdAt(position);
             // After a crash, a window of nearly 65,535 leaves none that is certainly unused.
             if (!isReserved(id) && (tries >= ID_RANGE || !sharesIdWithQueued(position))) {
