@@ -20,10 +20,20 @@ public final class ScalingState {
 
     private final Map<NodeId, ScalingNotice> said = new HashMap<>();
 
+    /** The nodes that a decommissioned one has declared lost. That must outlast it. */
+    private final Set<NodeId> inherited = new HashSet<>();
+
     /** The node says this now; true if something else is to become of nodes than before. */
     public boolean hear(NodeId from, ScalingNotice notice) {
         ScalingNotice before = said.put(from, notice);
         ScalingNotice known = before == null ? NOTHING : before;
+        if (known.asked().leaves()) {
+            inherited.removeAll(known.asked().gone());
+        }
+        if (notice.asked().leaves()) {
+            inherited.addAll(notice.asked().gone());
+        }
+        inherited.remove(from);
         return !notice.asked().equals(known.asked()) || notice.drained() != known.drained();
     }
 
@@ -36,6 +46,8 @@ public final class ScalingState {
      */
     public ScalingNotice notice(ScalingRequest asked, boolean drained, Set<NodeId> present) {
         Set<NodeId> left = new TreeSet<>(); // if there were ever more: each node names the same
+        left.addAll(inherited);
+        left.removeAll(present);
         for (NodeId node : said.keySet()) {
             if (leaves(node) && !present.contains(node)) {
                 left.add(node);
@@ -77,6 +89,7 @@ public final class ScalingState {
         Set<NodeId> departed = new HashSet<>(goneAsSaid(present));
         present.forEach(node -> departed.addAll(said(node).left()));
         said.keySet().stream().filter(this::leaves).forEach(departed::add);
+        departed.addAll(inherited);
         departed.removeAll(present);
         return departed;
     }

@@ -39,6 +39,16 @@ class ScalingStateTest {
     }
 
     @Test
+    void aRemovalOutlastsTheDecommissionedNodeThatDeclaredIt() {
+        hear(3, new ScalingRequest(true, nodes(4)));
+        assertEquals(nodes(3, 4), scalingState.departed(nodes(1, 2)));
+        assertEquals(left(3, 4), scalingState.notice(ScalingRequest.NONE, false, nodes(1, 2)));
+
+        hear(4, ScalingRequest.NONE);
+        assertEquals(nodes(3), scalingState.departed(nodes(1, 2)));
+    }
+
+    @Test
     void whoIsNotThereHasNoSay() {
         hear(1, gone(3));
         assertEquals(Intent.STAYS, of(3, 2));
