@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,6 +36,9 @@ final class FakeChannel implements ClientChannel {
     boolean congested;
 
     boolean holdsPublish;
+
+    /** Its response to a probe; null if it cannot be asked. */
+    @Nullable Liveness liveness;
 
     /** After so many packets it says so by itself. */
     int congestedFrom = Integer.MAX_VALUE;
@@ -96,6 +100,14 @@ final class FakeChannel implements ClientChannel {
     @Override
     public boolean isOpen() {
         return refused == null && closed == null && !gone;
+    }
+
+    @Override
+    public boolean probe(Consumer<Liveness> response) {
+        if (liveness != null) {
+            response.accept(liveness);
+        }
+        return liveness != null;
     }
 
     long attachment() {

@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
@@ -152,6 +153,21 @@ class WorkQueueTest {
         }
         assertEquals(0, status().bytes());
         assertEquals(List.of(), node.rows(Spaces.QUEUES));
+    }
+
+    @Test
+    void aWorkerThatItsNodeDoesNotKnowKeepsNoJob() {
+        publish(1);
+        TestClient silent = worker(node);
+        TestClient other = worker(node);
+        silent.channel.liveness = new Liveness.Waiting();
+        node.advanceSeconds(10);
+        assertEquals(List.of(), other.takeMessages());
+
+        silent.channel.liveness = new Liveness.Gone();
+        node.advanceSeconds(4);
+        assertEquals(List.of("t=0"), other.takeMessages());
+        assertEquals(1, status().workers());
     }
 
     @Test

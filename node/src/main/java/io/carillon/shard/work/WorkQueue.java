@@ -1,6 +1,7 @@
 package io.carillon.shard.work;
 
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.DeliveryProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
@@ -13,6 +14,7 @@ import io.carillon.session.QueueSize;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.JobReport;
+import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
 import io.carillon.shard.state.JobDispatcher;
@@ -365,6 +367,8 @@ final class WorkQueue implements JobDispatcher {
                 worker.channel.close(
                         ReasonCode.QUOTA_EXCEEDED,
                         "no acknowledgement within the ackTimeout of work queue " + spec.name());
+            } else if (worker.isProbeDue()) {
+                probe(worker);
             }
         }
         workers.tick();
@@ -381,6 +385,21 @@ final class WorkQueue implements JobDispatcher {
         headSeq = oldestSeq;
         store.trim(oldestSeq);
         wake();
+    }
+
+    /** If the response to its attach was lost, its node does not know it and never detaches it. */
+    private void probe(Worker worker) {
+        if (shard.settings().features().allows(Capability.CONNECT_PROBES)) {
+            var _ = worker.channel.probe(state -> shard.later(() -> probed(worker, state)));
+        }
+    }
+
+    private void probed(Worker worker, Liveness state) {
+        if (state instanceof Liveness.Gone && worker.equals(workers.find(worker.attachment))) {
+            leave(worker, null);
+            worker.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
+            wake();
+        }
     }
 
     WorkQueueStatus status() {

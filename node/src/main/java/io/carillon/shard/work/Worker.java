@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection that takes jobs, and its window. */
 final class Worker {
+    private static final int PROBE_TICKS = 3;
+
     /** Bounds what may wait in the memory of the worker's node. */
     private static final long WINDOW_BYTES = 1 << 20;
 
@@ -114,6 +116,11 @@ final class Worker {
 
     boolean isBusyFor(long millis) {
         return 1_000 * (busyTicks - 1) >= millis;
+    }
+
+    /** True every few seconds while it has jobs and answers none. */
+    boolean isProbeDue() {
+        return busyTicks > 0 && busyTicks % PROBE_TICKS == 0;
     }
 
     /** Oldest first. */
