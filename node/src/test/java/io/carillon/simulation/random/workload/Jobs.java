@@ -224,6 +224,14 @@ public final class Jobs implements Workload {
                         });
     }
 
+    /** After a change of leaders it is dropped instead of redelivered, and its key goes on. */
+    private boolean expiredAtItsWorker(Published job) {
+        long startedAt = started.of(job).getFirst().at;
+        return job.expirySeconds > 0
+                && job.earliestExpiry() < startedAt
+                && !run.timeline.isCalm(job.sentAt, startedAt);
+    }
+
     private void checkCause(@Nullable Published job) {
         deadLetters.add(job);
         if (job != null
@@ -258,7 +266,11 @@ public final class Jobs implements Workload {
         check.onlyRequested(filters::matches);
         if (sticky) {
             new DeliveryCheck(run, findings, "the sticky work queue", started)
-                    .inOrder(job -> job.transmissions == 1 && !deadLetters.contains(job));
+                    .inOrder(
+                            job ->
+                                    job.transmissions == 1
+                                            && !deadLetters.contains(job)
+                                            && !expiredAtItsWorker(job));
         }
         check.noLoss(
                 job -> filters.matches(job) && job.expirySeconds == 0, queue, filters::matches);
