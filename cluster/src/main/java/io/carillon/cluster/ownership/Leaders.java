@@ -54,6 +54,15 @@ public final class Leaders {
         }
     }
 
+    /** The shard has no leader until one speaks up. */
+    void doubt(ShardId shard) {
+        loop.assertInside();
+        Ownership before = of(shard);
+        if (before != null && before.leader() != null) {
+            set(before.withoutLeader());
+        }
+    }
+
     /** Calls the listener on the loop for each change from here on. Any thread. */
     public void listen(Consumer<Ownership> listener) {
         listeners.add(listener);

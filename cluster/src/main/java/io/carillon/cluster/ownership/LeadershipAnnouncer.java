@@ -6,6 +6,7 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.loop.Loop;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,9 @@ public final class LeadershipAnnouncer {
 
     /** By number, what this node said of the shards that it leads. */
     private final Map<Integer, Ownership> led = new TreeMap<>();
+
+    /** The shards whose replica here has raised its term, and has known no leader since. */
+    private final Set<ShardId> electing = new HashSet<>();
 
     public LeadershipAnnouncer(NodeId self, Leaders leaders, OwnershipView view, Loop loop) {
         this.self = self;
@@ -62,6 +66,7 @@ public final class LeadershipAnnouncer {
                 new Ownership(
                         shard, epoch, revision, self, List.copyOf(voters), Set.copyOf(inSync));
         led.put(shard.number(), now);
+        electing.remove(shard);
         say(now);
     }
 
@@ -75,14 +80,26 @@ public final class LeadershipAnnouncer {
         loop.assertInside();
         led.remove(shard.number());
         List<Voter> all = List.copyOf(voters);
-        leaders.learn(
-                leader == null
-                        ? Ownership.leaderless(shard, epoch, all)
-                        : Ownership.heard(shard, epoch, leader, all));
+        if (leader != null) {
+            electing.remove(shard);
+            leaders.learn(Ownership.heard(shard, epoch, leader, all));
+        } else if (!isLaterTerm(shard, epoch)) {
+            leaders.learn(Ownership.leaderless(shard, epoch, all));
+        } else if (electing.add(shard)) {
+            // Not under that term: if this node's disk hangs, no leader ever reaches it.
+            leaders.doubt(shard);
+        }
         Ownership known = leaders.of(shard);
         if (known != null && known.isLedBy(self)) {
             say(known.abdicated());
         }
+    }
+
+    private boolean isLaterTerm(ShardId shard, Epoch epoch) {
+        Ownership known = leaders.of(shard);
+        return known != null
+                && known.epoch().generation() == epoch.generation()
+                && known.epoch().compareTo(epoch) < 0;
     }
 
     private void say(Ownership ownership) {

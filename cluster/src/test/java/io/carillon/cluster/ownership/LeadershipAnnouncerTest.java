@@ -80,6 +80,21 @@ class LeadershipAnnouncerTest {
     }
 
     @Test
+    void aCandidateWhoseDiskHangsLearnsWhoWasElected() {
+        LossyView view = new LossyView(loop, Cases.random(1));
+        view.loseNothing();
+        start(view);
+        follows(2, 0, new Epoch(1, 1), Cases.node(0));
+        follows(2, 0, new Epoch(1, 3), null);
+        assertNull(leaders.get(2).leader(SHARD));
+
+        run(() -> leads(1, 0, new Epoch(1, 2)));
+        loop.advanceMillis(10_000);
+        follows(2, 0, new Epoch(1, 4), null);
+        assertEquals(Cases.node(1), leaders.get(2).leader(SHARD));
+    }
+
+    @Test
     void anotherClustersShardsAreNotLearned() {
         LossyView view = new LossyView(loop, Cases.random(1));
         view.loseNothing();
