@@ -181,6 +181,20 @@ public final class Sink implements Workload {
                 message ->
                         message.transmissions == 1
                                 || !queue.mayHaveBeenFull(run, message, target, matches));
-        check.noLoss(matches, queue, matches);
+        check.noLoss(matches.and(message -> !mayHaveExpiredInStream(message)), queue, matches);
+    }
+
+    /**
+     * A stream's partitions are read independently, so only its own topic shows that it was passed.
+     */
+    private boolean mayHaveExpiredInStream(Published message) {
+        return source.isStream()
+                && message.expirySeconds > 0
+                && target.all().stream()
+                        .noneMatch(
+                                later ->
+                                        later.message.topic.equals(message.topic)
+                                                && later.message.sentAt > message.routedBy()
+                                                && later.at < message.earliestExpiry());
     }
 }
