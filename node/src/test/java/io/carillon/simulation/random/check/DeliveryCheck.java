@@ -181,7 +181,19 @@ public final class DeliveryCheck {
         return resent
                 && (message.version.hasProperties() || unfinalized)
                 && (run.limitedFilters.stream().anyMatch(message::matches)
-                        || metFullDisks(message));
+                        || metFullDisks(message)
+                        || message.version.hasProperties() && followedARejection(message));
+    }
+
+    /** Without a quorum all messages in flight are rejected, and its own response may be lost. */
+    private boolean followedARejection(Published message) {
+        return run.messages.stream()
+                .anyMatch(
+                        other ->
+                                other.source.equals(message.source)
+                                        && other.number < message.number
+                                        && other.rejectedAt > message.sentAt
+                                        && other.rejectedAt < message.acknowledgedAt);
     }
 
     private boolean metFullDisks(Published message) {
