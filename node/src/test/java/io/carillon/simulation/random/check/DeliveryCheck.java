@@ -182,18 +182,13 @@ public final class DeliveryCheck {
                 && (message.version.hasProperties() || unfinalized)
                 && (run.limitedFilters.stream().anyMatch(message::matches)
                         || metFullDisks(message)
-                        || message.version.hasProperties() && followedARejection(message));
+                        || message.version.hasProperties() && metShardOutage(message));
     }
 
-    /** Without a quorum all messages in flight are rejected, and its own response may be lost. */
-    private boolean followedARejection(Published message) {
-        return run.messages.stream()
-                .anyMatch(
-                        other ->
-                                other.source.equals(message.source)
-                                        && other.number < message.number
-                                        && other.rejectedAt > message.sentAt
-                                        && other.rejectedAt < message.acknowledgedAt);
+    /** The rejection may have been lost with the connection. */
+    private boolean metShardOutage(Published message) {
+        Long outage = run.shardOutages.floor(message.acknowledgedAt);
+        return outage != null && run.timeline.afterCalm(outage, 2_000) > message.sentAt;
     }
 
     private boolean metFullDisks(Published message) {

@@ -56,6 +56,9 @@ public final class ErrorLog extends TurboFilter {
             return FilterReply.DENY; // as in production
         }
         RunContext run = RUN.get();
+        if (format.contains("has had no leader")) {
+            run.shardOutages.add(run.now());
+        }
         if (level.equals(Level.ERROR)
                 || run.trace.isEnabled()
                         && level.isGreaterOrEqual(Level.INFO)

@@ -51,6 +51,9 @@ public final class RunContext {
     /** The times at which some shard had no quorum with free space, and so rejected messages. */
     public final NavigableSet<Long> shortOfSpace = new TreeSet<>();
 
+    /** When a node began to reject the messages for a shard without a quorum. */
+    public final NavigableSet<Long> shardOutages = new TreeSet<>();
+
     /** Each sends a burst, so that a fault strikes messages in flight. */
     public final List<Runnable> bursts = new ArrayList<>();
 
