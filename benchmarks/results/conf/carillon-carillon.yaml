@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:26098
+    bind: 127.0.0.1:18550
   tls:
     type: mqtts
-    bind: 127.0.0.1:26099
+    bind: 127.0.0.1:18551
     tls:
       certificate: server.pem
       privateKey: server.key

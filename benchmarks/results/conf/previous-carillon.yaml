@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:26116
+    bind: 127.0.0.1:18568
   tls:
     type: mqtts
-    bind: 127.0.0.1:26117
+    bind: 127.0.0.1:18569
     tls:
       certificate: server.pem
       privateKey: server.key
