@@ -5,6 +5,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.lease.PeerStatus;
 import io.carillon.cluster.lease.View;
+import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
@@ -118,8 +119,11 @@ final class TrustedPeers implements PeerStatus {
     @Override
     public void excluded(NodeId node) {
         Peer peer = members.find(node);
-        if (peer != null && peer.featureLevel() >= EXCLUSION_LEVEL) {
-            sender.offer(node, Delivery.KEPT, PeerMessageType.EXCLUDED, new byte[0]);
+        PeerLink link = sender.link(node);
+        if (link != null && peer != null && peer.featureLevel() >= EXCLUSION_LEVEL) {
+            // Beyond the limit: the link of an unreachable node is often full.
+            link.offerBatch(Delivery.KEPT, PeerMessageType.EXCLUDED, new byte[0]);
+            sender.flushAtTurnEnd();
         }
     }
 
