@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.record.DisconnectReason;
+import io.carillon.record.Principal;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Renew;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.SessionLimits;
@@ -163,6 +166,16 @@ class WillTest {
         crash();
         node.advanceSeconds(100);
         assertEquals(BYE, wills());
+    }
+
+    @Test
+    void aDelayedWillStaysCancelledOnceItsSuccessorIsWithdrawn() {
+        TestClient.connect(node, "d", DELAYED).vanish();
+        long next = TestClient.connect(node, "d", DELAYED).channel.attachment();
+        node.shards.execute("d", next, new Renew(Principal.user("user"), true));
+        node.shards.execute("d", next, new Detach(true, -1, DisconnectReason.CONNECTION_LOST));
+        node.advanceSeconds(100);
+        assertEquals(NOTHING, wills());
     }
 
     @Test

@@ -268,6 +268,7 @@ public final class Attachments {
     }
 
     public void renew(Client client, SessionCommand.Renew renewal) {
+        cancelledWills.forget(client.id);
         sessions.renew(client, renewal.principal(), renewal.dropWill());
     }
 
