@@ -23,10 +23,13 @@ public final class FeatureLevel {
     /** The formats of release 0279c897 (0.2.0). */
     public static final int V3 = 3;
 
+    /** The formats of release 2e44b00f (0.3.0). */
     public static final int V4 = 4;
 
+    public static final int V5 = 5;
+
     /** The highest level that this release supports. */
-    public static final int LATEST = V4;
+    public static final int LATEST = V5;
 
     private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private volatile int current;

@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 
 /** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
 public record Versions(int min, int max) {
-    public static final Versions OURS = new Versions(2, 8);
+    public static final Versions OURS = new Versions(2, 9);
 
     /** From this version on large frames go in parts, so that any size is taken. */
     public static final int PARTS = 3;
@@ -21,6 +21,7 @@ public record Versions(int min, int max) {
             case 2 -> 6;
             case 3 -> 7;
             case 4 -> 8;
+            case 5 -> 9;
             default -> throw new IllegalArgumentException("feature level " + featureLevel);
         };
     }
