@@ -37,14 +37,18 @@ listeners:
     #type: mqtt # example
     # HOST:PORT to listen on; 0.0.0.0 or [::] binds all interfaces, port 0 picks a free port
     #bind: 127.0.0.1:1883 # example
+    # On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho
+    #disconnectOnRejection: false
   #websocket:
     #type: ws # example
     #bind: 127.0.0.1:8083 # example
     # WebSocket paths, for ws and wss; '*' accepts any
     #path: /mqtt
+    #disconnectOnRejection: false
   #tls:
     #type: mqtts # example
     #bind: 0.0.0.0:8883 # example
+    #disconnectOnRejection: false
     #tls:
       # Server certificate chain (PEM); required for mqtts, wss and mqttsns
       #certificate: server.pem # example
@@ -74,6 +78,7 @@ listeners:
   #balanced:
     #type: mqtt # example
     #bind: 0.0.0.0:1885 # example
+    #disconnectOnRejection: false
     #proxy:
       # Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all other connections are rejected
       #networks: 10.0.0.0/24 # example

@@ -85,6 +85,7 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.limit.PortGuard;
+import io.carillon.net.loop.NetCount;
 import io.carillon.node.certificate.NodeCertificates;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
@@ -470,7 +471,10 @@ record AdminApi(
         DoctorService.register(
                 handlers,
                 new NodeChecklist(
-                        config(), core.access().stored().policy(), core.access().rules().files()),
+                        config(),
+                        core.access().stored().policy(),
+                        core.access().rules().files(),
+                        () -> core.deliveryLoops().count(NetCount.REJECTIONS_BY_REASON_CODE)),
                 health);
         InspectionService.register(
                 handlers,

@@ -254,6 +254,7 @@ public final class ClientService implements ConnectionHandlers {
                         config.find(AuthConfig.CLIENT_ID_PREFIX).orElse(""),
                         config.get(AclKeys.DROP_DENIED_WILL),
                         config.get(MqttKeys.QUEUE_PREFIX),
-                        listener.access().ignoreSdkSuffix()));
+                        listener.access().ignoreSdkSuffix(),
+                        listener.disconnectOnRejection()));
     }
 }

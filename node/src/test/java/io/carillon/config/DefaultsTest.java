@@ -261,7 +261,8 @@ final class DefaultsTest {
                 List.of("/mqtt"),
                 Optional.empty(),
                 Optional.empty(),
-                ListenerAccess.INHERITED);
+                ListenerAccess.INHERITED,
+                false);
     }
 
     private static BindAddress loopback(int port) {

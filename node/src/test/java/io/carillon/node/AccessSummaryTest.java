@@ -73,7 +73,8 @@ final class AccessSummaryTest {
                                         true,
                                         false)),
                         Optional.empty(),
-                        ListenerAccess.INHERITED);
+                        ListenerAccess.INHERITED,
+                        false);
         AuthConfig auth =
                 new AuthConfig(
                         anonymous,

@@ -16,6 +16,7 @@ import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.Fsync;
@@ -27,15 +28,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Checks one node against the production checklist. It needs no quorum. */
-public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<AclFile> aclFiles) {
+public record NodeChecklist(
+        CarillonConfig config,
+        AccessPolicy policy,
+        List<AclFile> aclFiles,
+        LongSupplier rejectionsByReasonCode) {
     List<Finding> check() {
         List<Finding> found = new ArrayList<>();
         config.listeners().values().forEach(listener -> checkListener(listener, found));
         checkCertificates(found);
         checkSources(found);
         checkStorage(found);
+        checkRejections(found);
         checkLimits(found);
         checkMonitoring(found);
         for (String text : config.deploymentWarnings()) {
@@ -141,6 +148,27 @@ public record NodeChecklist(CarillonConfig config, AccessPolicy policy, List<Acl
                             "A power failure can lose acknowledged messages.",
                             "Set storage.fsync to always."));
         }
+    }
+
+    private void checkRejections(List<Finding> found) {
+        long count = rejectionsByReasonCode.getAsLong();
+        if (count == 0) {
+            return;
+        }
+        List<String> keys =
+                config.listeners().values().stream()
+                        .filter(each -> !each.type().isDatagram() && !each.disconnectOnRejection())
+                        .map(each -> ListenerKeys.DISCONNECT_ON_REJECTION.path(each.name()))
+                        .toList();
+        found.add(
+                advice(
+                        "HiddenRejections",
+                        "Messages rejected with an MQTT 5.0 reason code since the node started: "
+                                + count
+                                + ". Libraries such as Paho report them as published, and don't retry.",
+                        "Unless your publishers check reason codes, set "
+                                + String.join(" and ", keys)
+                                + " to true; see docs/publishing.md."));
     }
 
     private void checkLimits(List<Finding> found) {

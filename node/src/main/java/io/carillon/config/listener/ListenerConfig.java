@@ -18,7 +18,8 @@ public record ListenerConfig(
         List<String> paths,
         Optional<TlsConfig> tls,
         Optional<ProxyConfig> proxy,
-        ListenerAccess access) {
+        ListenerAccess access,
+        boolean disconnectOnRejection) {
     public static final String ANY_PATH = "*";
 
     /** A path at which WebSocket clients can connect. */

@@ -40,6 +40,13 @@ public final class ListenerKeys {
                     "/mqtt",
                     "WebSocket paths, for ws and wss; '*' accepts any");
 
+    public static final Key<Boolean> DISCONNECT_ON_REJECTION =
+            KEYS.of(
+                    "listeners.*.disconnectOnRejection",
+                    Types.BOOLEAN,
+                    "false",
+                    "On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho");
+
     public static final Section SECTION =
             Section.of(
                     "listeners",
@@ -79,6 +86,9 @@ public final class ListenerKeys {
         if (key.equals(PATH)) {
             return type.isWebSocket();
         }
+        if (key.equals(DISCONNECT_ON_REJECTION)) {
+            return !type.isDatagram();
+        }
         if (type.isDatagram()
                 && (TlsKeys.OF_STREAMS.contains(key) || ProxyKeys.KEYS.contains(key))) {
             return false;
@@ -110,7 +120,9 @@ public final class ListenerKeys {
                         values.find(PATH, PATH.path(name)).orElseThrow(),
                         TlsKeys.from(values, name, type.get(), problems),
                         ProxyKeys.from(values, name, problems),
-                        ListenerAccess.from(values, name, problems)));
+                        ListenerAccess.from(values, name, problems),
+                        values.find(DISCONNECT_ON_REJECTION, DISCONNECT_ON_REJECTION.path(name))
+                                .orElseThrow()));
     }
 
     private static void require(String name, Key<?> key, Optional<?> value, Problems problems) {

@@ -437,6 +437,10 @@ public final class ConnectedStage implements Stage {
     /** A DISCONNECT; before 5.0 there is none to send. */
     @Override
     public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
+        if (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                && connection.listener().compatibility().rejectsByClosing(client)) {
+            return null; // after a DISCONNECT, libmosquitto would not reconnect and retransmit
+        }
         return client.isV5()
                 ? new Disconnect(
                         reason, tellsReasons ? ReasonStrings.reasonString(reason, cause) : null)

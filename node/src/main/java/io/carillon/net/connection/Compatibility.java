@@ -1,9 +1,11 @@
 package io.carillon.net.connection;
 
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Behavior of other brokers that migrated clients rely on.
+ * Behavior that some client libraries, or clients migrated from other brokers, rely on.
  *
  * @param clientIdPrefix required at the start of the ID in CONNECT; empty for any ID
  * @param dropDeniedWill drop a will that is not permitted, instead of rejecting the client
@@ -14,8 +16,25 @@ public record Compatibility(
         String clientIdPrefix,
         boolean dropDeniedWill,
         boolean queuePrefix,
-        boolean ignoreSdkSuffix) {
-    public static final Compatibility NONE = new Compatibility(false, "", false, false, false);
+        boolean ignoreSdkSuffix,
+        boolean disconnectOnRejection) {
+    public static final Compatibility NONE =
+            new Compatibility(false, "", false, false, false, false);
+
+    /**
+     * Whether a temporary rejection closes the client's connection without an acknowledgement, so
+     * that it retransmits. MQTT 3 has no other way, and a Carillon's bridge acts on reason codes.
+     */
+    public boolean rejectsByClosing(Client client) {
+        return !client.isV5() || (disconnectOnRejection && !client.isBridge());
+    }
+
+    /** Whether that outcome of a PUBLISH closes the client's connection. */
+    public boolean closesOn(PublishOutcome outcome, Client client) {
+        return client.isV5()
+                ? rejectsByClosing(client) && outcome.needsRetry()
+                : !OutcomeCodes.mqtt3Acknowledges(outcome);
+    }
 
     /**
      * The user name of CONNECT without the AWS IoT SDK's metrics; null if nothing else was sent.

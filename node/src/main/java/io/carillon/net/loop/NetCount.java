@@ -25,6 +25,8 @@ public enum NetCount {
     BYTES_SENT,
     /** PUBLISHes of clients that may not publish there. */
     PUBLISHES_NOT_AUTHORIZED,
+    /** Temporary rejections that only the application can retry, if its library reports them. */
+    REJECTIONS_BY_REASON_CODE,
     SUBSCRIPTIONS_NOT_AUTHORIZED,
     /** Of a filter that is none, has too many levels, or is of a kind that is switched off. */
     SUBSCRIPTIONS_NOT_SUPPORTED,

@@ -79,6 +79,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private boolean pinned;
     private boolean refusalLogged;
     private boolean failureLogged;
+    private boolean riskLogged;
 
     /**
      * Whether the first message came from a bridge; null before. Released bridges drop what is
@@ -107,7 +108,9 @@ public final class PublishFlow implements AckQueue.Sink {
                 };
 
         this.resends =
-                !client.isV5() || client.isBridge() || entry == PublishEntry.BRIDGE
+                connection.listener().compatibility().rejectsByClosing(client)
+                                || client.isBridge()
+                                || entry == PublishEntry.BRIDGE
                         ? new Resends(client.attachment())
                         : null;
         this.sparse = new SparsePublisher(connection, broker);
@@ -287,7 +290,10 @@ public final class PublishFlow implements AckQueue.Sink {
         for (Packet packet : packets) {
             if (packet instanceof Pubrec pubrec) {
                 pacing.acknowledged(pubrec.packetId());
-                answered(pubrec.packetId(), pubrec.reason());
+                answered(
+                        pubrec.packetId(),
+                        pubrec.reason(),
+                        OutcomeCodes.ofPeer(pubrec.reason(), pubrec.reasonString()));
             }
         }
     }
@@ -319,9 +325,23 @@ public final class PublishFlow implements AckQueue.Sink {
                 : null;
     }
 
-    private void answered(int packetId, ReasonCode reason) {
+    private void answered(int packetId, ReasonCode reason, PublishOutcome outcome) {
         if (resends != null) {
             resends.answered(packetId, reason);
+        } else if (reason.isError() && outcome.needsRetry() && entry == PublishEntry.CLIENT) {
+            reportRiskOfLoss();
+        }
+    }
+
+    private void reportRiskOfLoss() {
+        connection.count(NetCount.REJECTIONS_BY_REASON_CODE);
+        if (!riskLogged) {
+            riskLogged = true;
+            LOG.info(
+                    "client {} at {} must publish a rejected message again; if its library hides reason codes, as Paho does, the message is lost: set listeners.{}.disconnectOnRejection to true (logged once per connection)",
+                    client.id(),
+                    connection.address(),
+                    connection.listener().name());
         }
     }
 
@@ -418,7 +438,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     connection.address(),
                     cause);
         }
-        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
+        if (connection.listener().compatibility().closesOn(outcome, client)) {
             connection.close(
                     OutcomeCodes.mqtt5(outcome, true),
                     "message "
@@ -431,7 +451,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.isV5()
                         ? OutcomeCodes.mqtt5(outcome, Boolean.TRUE.equals(isBridge))
                         : ReasonCode.SUCCESS;
-        answered(packetId, reason);
+        answered(packetId, reason, outcome);
         if (qos == QoS.AT_LEAST_ONCE) {
             // [MQTT-4.3.2-4] [MQTT3-4.3.2-2]
             send(new Puback(packetId, reason, cause, UserProperties.NONE));

@@ -7,8 +7,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current attempt of a connection that resends rejected messages. An MQTT 3 client starts over
- * by reconnecting. A bridge awaits all responses, and then resends on the same connection.
+ * The current attempt of a connection that resends rejected messages. A client starts over by
+ * reconnecting. A bridge awaits all responses, and then resends on the same connection.
  */
 final class Resends {
 

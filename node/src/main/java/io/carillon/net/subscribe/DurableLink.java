@@ -146,14 +146,16 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     /** Returns false if it has closed the connection. */
     private boolean rejected(Pubrec packet) {
         PublishOutcome outcome = OutcomeCodes.ofPeer(packet.reason(), packet.reasonString());
+        boolean closes = connection.listener().compatibility().closesOn(outcome, client);
         ReasonCode reason =
                 client.isV5()
+                                && !closes
                                 && !relayed
                                 && attempt == null
                                 && DiskSpace.isShortage(outcome.cause())
                         ? ReasonCode.QUOTA_EXCEEDED
                         : OutcomeCodes.mqtt5(outcome, true);
-        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
+        if (closes) {
             connection.close(
                     reason,
                     "a QoS 2 message could not be stored: "

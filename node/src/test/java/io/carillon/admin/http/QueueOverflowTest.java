@@ -9,6 +9,8 @@ import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -18,11 +20,14 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The disk budget and protected classes, from the configuration to what operators see. */
 @Tag("slow")
 final class QueueOverflowTest extends AccessFixture {
+    private static final String DISCONNECT_KEY = "listeners.tcp.disconnectOnRejection";
+
     @Test
     void finalizeEnablesBorrowingAndACutBackLeavesAVisibleGap() throws Exception {
         start("node.initialFeatureLevel=2", "storage.queueBudget=0", "storage.fsync=os");
@@ -72,6 +77,50 @@ final class QueueOverflowTest extends AccessFixture {
             assertFalse(writer.publishes("a"));
         }
         assertTrue(explain().contains("and protected: publishes are rejected"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 600"})
+    void doctorNamesTheSettingOnceARejectionMayHaveBeenHidden(int qos, int expiry)
+            throws Exception {
+        startProtected(false);
+        try (UserClient writer = new UserClient(mqtt(), "w", null, null, expiry, null)) {
+            assertTrue(writer.publishes("a"));
+            assertFalse(ok("GET checkup", "").toString().contains(DISCONNECT_KEY));
+            writer.send(
+                    new Publish(
+                            Message.of(Topic.of("a"), new byte[1]), QoS.of(qos), false, false, 1));
+            assertTrue(
+                    (qos == 1
+                                    ? writer.expect(Puback.class).reason()
+                                    : writer.expect(Pubrec.class).reason())
+                            .isError());
+        }
+        assertTrue(ok("GET checkup", "").toString().contains(DISCONNECT_KEY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "2, 600"})
+    void aListenerCanCloseOnTemporaryRejectionsOnly(int qos, int expiry) throws Exception {
+        startProtected(true);
+        try (UserClient writer = new UserClient(mqtt(), "w", null, null, expiry, null)) {
+            assertFalse(writer.publishes("$SYS/denied"));
+            assertTrue(writer.publishes("a"));
+            writer.send(
+                    new Publish(
+                            Message.of(Topic.of("a"), new byte[1]), QoS.of(qos), false, false, 1));
+            writer.expectClosed(); // without a DISCONNECT, which would stop libmosquitto
+        }
+        assertFalse(ok("GET checkup", "").toString().contains(DISCONNECT_KEY));
+    }
+
+    private void startProtected(boolean disconnects) throws Exception {
+        start(
+                DISCONNECT_KEY + "=" + disconnects,
+                "classes.backends.users=ann",
+                "classes.backends.whenFull=slow",
+                "classes.backends.queue.maxMessages=1");
+        subscribeAndLeave();
     }
 
     private void subscribeAndLeave() throws IOException {

@@ -89,7 +89,7 @@ public final class ConnectionCheck {
                 || connection.wasAccepted()
                         && connection.wasHeldBack
                         && connection.end == Connection.End.BY_BROKER
-                        && !client.options.version.hasProperties()
+                        && run.settings.rejectsByClosing(client.options.version)
                 || !run.timeline.isCalm(
                         connection.endedAt
                                 - AFTERMATH_MILLIS

@@ -170,7 +170,9 @@ public final class DeliveryCheck {
         }
     }
 
-    /** P4 covers a rejected and resent message only for MQTT 3.x, and once finalized. */
+    /**
+     * P4 covers a rejected and resent message only if rejections disconnect, and once finalized.
+     */
     private boolean mayBeOvertaken(Published message) {
         boolean unfinalized = message.sentAt < run.resendsOrderedFrom;
         // Its node resends it too, to a new leader.
@@ -178,11 +180,12 @@ public final class DeliveryCheck {
                 message.transmissions > 1
                         || unfinalized
                                 && !run.timeline.isCalm(message.sentAt, message.acknowledgedAt);
+        boolean byReasonCode = !run.settings.rejectsByClosing(message.version);
         return resent
-                && (message.version.hasProperties() || unfinalized)
+                && (byReasonCode || unfinalized)
                 && (run.limitedFilters.stream().anyMatch(message::matches)
                         || metFullDisks(message)
-                        || message.version.hasProperties() && metShardOutage(message));
+                        || byReasonCode && metShardOutage(message));
     }
 
     /** The rejection may have been lost with the connection. */

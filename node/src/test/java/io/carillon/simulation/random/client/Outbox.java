@@ -111,6 +111,14 @@ final class Outbox {
         if (reason.isError()) {
             message.rejectedAt = run.now();
             run.findings.reach(RareState.PUBLISH_REJECTED);
+            if (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                    && run.settings.rejectsByClosing(options.version)) {
+                run.findings.report(
+                        Check.PROTOCOL,
+                        message,
+                        "got a temporary rejection as a reason code:",
+                        text);
+            }
             if (!mayBeRejected(message)
                     && run.timeline.isCalm(message.sentAt - RECOVERY_MILLIS, run.now())) {
                 run.findings.report(

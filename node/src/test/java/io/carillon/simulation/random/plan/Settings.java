@@ -1,10 +1,13 @@
 package io.carillon.simulation.random.plan;
 
+import io.carillon.mqtt.packet.MqttVersion;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The configuration keys of a run's nodes. Workloads add their own. */
 public final class Settings {
+    private static final String DISCONNECT_ON_REJECTION = "listeners.tcp.disconnectOnRejection";
+
     private final Plan plan;
     private final Map<String, String> values = new TreeMap<>();
 
@@ -21,6 +24,7 @@ public final class Settings {
         if (plan.has(Feature.EVICTION) || plan.has(Feature.BROADCASTS)) {
             draw("mqtt.sessions.offlineInMemory", 0, 0, 8, 32);
         }
+        sometimes(DISCONNECT_ON_REJECTION, true);
         if (plan.has(Feature.TUNING)) {
             sometimes("mqtt.maxInflight", 1, 4, 20);
             sometimes("mqtt.outbound.slowReaderTimeout", "30s", "1h");
@@ -48,6 +52,11 @@ public final class Settings {
 
     public boolean has(String key) {
         return values.containsKey(key);
+    }
+
+    /** Whether such a client is disconnected on a temporary rejection, and so retransmits. */
+    public boolean rejectsByClosing(MqttVersion version) {
+        return !version.hasProperties() || has(DISCONNECT_ON_REJECTION);
     }
 
     @SafeVarargs
