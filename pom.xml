@@ -470,6 +470,39 @@
         <version>${jazzer.version}</version>
         <scope>test</scope>
       </dependency>
+      <!-- Explores the interleavings of classes that threads share. -->
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>3.7</version>
+        <scope>test</scope>
+      </dependency>
+      <!-- Mutation testing of the simulator: PIT finds the mutations, and ASM makes them switchable. -->
+      <dependency>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest</artifactId>
+        <version>1.30.2</version>
+        <scope>test</scope>
+        <exclusions>
+          <!-- PIT uses its own relocated copy. -->
+          <exclusion>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>9.9.1</version>
+        <scope>test</scope>
+      </dependency>
+      <!-- Also shipped, for the JSON parser of single sign-on. The test libraries must not downgrade it. -->
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.11.1</version>
+      </dependency>
       <!-- Waiting without sleeping, in tests of whole processes. -->
       <dependency>
         <groupId>org.awaitility</groupId>
