@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private final TimedSync disk;
     private final SyncPacer pacer = new SyncPacer();
     private final @Nullable ThreadLoop ownCommitter;
+    private final Predicate<TimedSync> syncsInline;
     private final Epoch epoch;
     private final Map<ShardId, ShardLog<R>> shardLogs = new ConcurrentHashMap<>();
     private final List<LoopShardLogs<R>> loops = new CopyOnWriteArrayList<>();
@@ -69,12 +71,14 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
             Store store,
             LocalLogSettings settings,
             Loop committer,
-            @Nullable ThreadLoop ownCommitter) {
+            @Nullable ThreadLoop ownCommitter,
+            Predicate<TimedSync> syncsInline) {
         this.store = store;
         this.settings = settings;
         this.committer = committer;
         this.disk = new TimedSync(store, this::failed);
         this.ownCommitter = ownCommitter;
+        this.syncsInline = syncsInline;
         this.epoch = new Epoch(BootCounter.next(store, SPACE), 1);
         if (settings.sync() instanceof SyncPolicy.Interval interval) {
             disk.every(interval.millis(), committer, () -> draining);
@@ -85,7 +89,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     public static <R> LocalLog<R> start(Store store, LocalLogSettings settings) {
         ThreadLoop committer = ThreadLoop.start("log-0");
         try {
-            return new LocalLog<>(store, settings, committer, committer);
+            return new LocalLog<>(store, settings, committer, committer, TimedSync::isQuick);
         } catch (RuntimeException e) {
             committer.close();
             throw e;
@@ -94,7 +98,16 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     /** A log that syncs on the given loop, so that a test decides when. */
     public static <R> LocalLog<R> create(Loop committer, Store store, LocalLogSettings settings) {
-        return new LocalLog<>(store, settings, committer, null);
+        return create(committer, store, settings, _ -> false);
+    }
+
+    /** The same, but an idle loop syncs the disk itself whenever the predicate allows it. */
+    public static <R> LocalLog<R> create(
+            Loop committer,
+            Store store,
+            LocalLogSettings settings,
+            Predicate<TimedSync> syncsInline) {
+        return new LocalLog<>(store, settings, committer, null, syncsInline);
     }
 
     /** The generation in which a log led last on that store; 0 if there was none. */
@@ -255,7 +268,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     private boolean isIdle(Loop loop) {
-        return ownCommitter != null && loop.pending() == 0 && disk.isQuick();
+        return loop.pending() == 0 && syncsInline.test(disk);
     }
 
     /** A shard log has told its machine. On its loop. */

@@ -31,6 +31,11 @@ public final class SimDisk {
     private long foreignBytes;
     private long hangsUntil;
     private long syncDelayMillis;
+    private boolean fast;
+    private boolean wasFast;
+    private boolean failsSyncs;
+    private boolean syncFailed;
+    private boolean keepsUnsynced;
     private int opened;
     private boolean quarantined;
 
@@ -73,6 +78,21 @@ public final class SimDisk {
     /** Adds to each sync of the log; 0 restores the usual few milliseconds. */
     public void syncDelay(long millis) {
         syncDelayMillis = millis;
+    }
+
+    /** Most syncs become so fast that idle loops run them inline. */
+    public void makeFast() {
+        fast = true;
+    }
+
+    /** No fault loses a write, which is what {@code storage.fsync: os} relies on. */
+    public void keepUnsyncedWrites() {
+        keepsUnsynced = true;
+    }
+
+    /** A failed sync fails the store until a restart, and loses some of the unsynced writes. */
+    public void failSyncs(boolean fails) {
+        failsSyncs = fails;
     }
 
     /** Makes up to eight adjacent rows unreadable, like a block with a bad checksum. */
@@ -180,6 +200,28 @@ public final class SimDisk {
         }
     }
 
+    boolean failsSyncs() {
+        return failsSyncs;
+    }
+
+    boolean wasFast() {
+        return wasFast;
+    }
+
+    void beforeSync() {
+        if (failsSyncs) {
+            syncFailed = true;
+            data.failNextSync("the store can't sync: Input/output error");
+        }
+        if (fast) {
+            long millis = Math.max(0, hangingMillis()) + syncDelayMillis;
+            wasFast = millis == 0 && world.chance(90);
+            if (millis > 0) {
+                node.peer().process.waitForDisk(millis);
+            }
+        }
+    }
+
     long nextSyncMillis() {
         return syncDelayMillis + 1 + world.upTo(world.chance(5) ? 60 : 3);
     }
@@ -190,7 +232,9 @@ public final class SimDisk {
 
     void processEnded(boolean powerLoss) {
         int unsynced = data.unsyncedBatches();
-        data = data.crash(powerLoss ? world.upTo(unsynced + 1) : unsynced);
+        boolean loses = (powerLoss || syncFailed) && !keepsUnsynced;
+        syncFailed = false;
+        data = data.crash(loses ? world.upTo(unsynced + 1) : unsynced);
         hangsUntil = 0;
     }
 }

@@ -65,6 +65,15 @@ final class SimEnvironment implements Environment {
         pausedUntil = Math.max(pausedUntil, world.now() + millis);
     }
 
+    /** Blocks the running loop after its turn. The committer has waited before its turn. */
+    void waitForDisk(long millis) {
+        for (SimLoop loop : loops) {
+            if (loop.isInside() && !loop.syncsDisk()) {
+                loop.stall(millis);
+            }
+        }
+    }
+
     /** Positive while it is paused. */
     long pausedMillis() {
         return pausedUntil - world.now();
@@ -203,7 +212,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public <R> LocalLog<R> startLocalLog(Store store, LocalLogSettings settings) {
-        return LocalLog.create(startCommitter(), store, settings);
+        return LocalLog.create(startCommitter(), store, settings, _ -> node.disk().wasFast());
     }
 
     @Override

@@ -75,7 +75,11 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
                         process.startLoop("digest-0"),
                         seed);
         RaftLog<R> started =
-                RaftLog.create(host, node.tuning.raft(settings), new LeaderWatch(ends.leaders()));
+                RaftLog.create(
+                        host,
+                        node.tuning.raft(settings),
+                        new LeaderWatch(ends.leaders()),
+                        _ -> node.disk().wasFast());
         log = started;
         return started;
     }

@@ -39,6 +39,7 @@ record SimStore(MemoryStore data, SimDisk disk) implements Store {
 
     @Override
     public void sync() {
+        disk.beforeSync();
         data.sync();
     }
 

@@ -108,7 +108,7 @@ final class SimVolume implements DataVolume, RequestStore {
 
     @Override
     public boolean isWritable() {
-        return disk.freeBytes() > 0;
+        return disk.freeBytes() > 0 && !disk.failsSyncs();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.TimedSync;
 import io.carillon.cluster.replication.raft.adapter.Heartbeats;
 import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.adapter.MonotonicClock;
@@ -39,6 +40,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +81,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
             RaftSettings settings,
             LeaderListener listener,
             List<ThreadLoop> ownThreads,
+            Predicate<TimedSync> syncsInline,
             boolean holdsBack) {
         this.ownThreads = ownThreads;
         this.node = NodeRows.begin(host.store(), host.seed());
@@ -89,7 +92,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                         host.store(),
                         settings.sync(),
                         host.committer(),
-                        !ownThreads.isEmpty(),
+                        syncsInline,
                         departures::leave,
                         this::failed);
         this.shared =
@@ -141,7 +144,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                             committer,
                             background,
                             seed);
-            return new RaftLog<>(host, settings, listener, threads, true);
+            return new RaftLog<>(host, settings, listener, threads, TimedSync::isQuick, true);
         } catch (RuntimeException e) {
             threads.forEach(ThreadLoop::close);
             throw e;
@@ -151,12 +154,21 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     /** A log on what the host gives it, so that a test decides all that happens. */
     public static <R> RaftLog<R> create(
             RaftHost host, RaftSettings settings, LeaderListener listener) {
-        return new RaftLog<>(host, settings, listener, List.of(), true);
+        return create(host, settings, listener, _ -> false);
+    }
+
+    /** The same, but an idle loop syncs the disk itself whenever the predicate allows it. */
+    public static <R> RaftLog<R> create(
+            RaftHost host,
+            RaftSettings settings,
+            LeaderListener listener,
+            Predicate<TimedSync> syncsInline) {
+        return new RaftLog<>(host, settings, listener, List.of(), syncsInline, true);
     }
 
     /** A log that answers before its disk has what it says: to show that tests notice. */
     static <R> RaftLog<R> unsafe(RaftHost host, RaftSettings settings, LeaderListener listener) {
-        return new RaftLog<>(host, settings, listener, List.of(), false);
+        return new RaftLog<>(host, settings, listener, List.of(), _ -> false, false);
     }
 
     /** Which start of the node with this disk it is, from 1. */

@@ -27,8 +27,12 @@ public final class ErrorLog extends TurboFilter {
 
     private static final Map<Fault, Pattern> EXPECTED =
             Map.of(
-                    Fault.FULL_DISK, Pattern.compile("less than storage.diskFreeMin|No space left"),
-                    Fault.CORRUPT_DISK, Pattern.compile("checksum mismatch"));
+                    Fault.FULL_DISK,
+                    Pattern.compile("less than storage.diskFreeMin|No space left"),
+                    Fault.FAILED_SYNC,
+                    Pattern.compile("Input/output error"),
+                    Fault.CORRUPT_DISK,
+                    Pattern.compile("checksum mismatch"));
 
     private ErrorLog() {}
 

@@ -34,6 +34,14 @@ final class DiskFaults {
                 () -> node.disk().syncDelay(0));
     }
 
+    boolean failSyncs(SimNode node, long millis) {
+        return outages.begin(
+                node + "'s disk fails to sync",
+                millis,
+                () -> node.disk().failSyncs(true),
+                () -> node.disk().failSyncs(false));
+    }
+
     /** Another program takes the whole volume, or leaves less than the reserve. */
     boolean fill(SimNode node, long millis) {
         if (!watchingSpace) {

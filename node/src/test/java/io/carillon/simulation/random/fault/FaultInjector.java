@@ -126,6 +126,7 @@ public final class FaultInjector {
             case HUNG_DISK -> disks.hang(node, millis);
             case SLOW_DISK -> disks.slow(node, millis);
             case FULL_DISK -> disks.fill(node, millis);
+            case FAILED_SYNC -> disks.failSyncs(node, millis);
             case LOST_DISK -> disks.lose(node);
             case CORRUPT_DISK -> disks.corrupt(node);
             case CLOCK_STEP -> nodes.stepClock(node);
@@ -150,7 +151,7 @@ public final class FaultInjector {
     public List<SimNode> failOne(long millis) {
         SimNode node = run.any(run.nodes);
         List<Fault> diskFaults =
-                Stream.of(Fault.SLOW_DISK, Fault.FULL_DISK, Fault.CORRUPT_DISK)
+                Stream.of(Fault.SLOW_DISK, Fault.FULL_DISK, Fault.FAILED_SYNC, Fault.CORRUPT_DISK)
                         .filter(run.plan::has)
                         .toList();
         int kind = run.world.upTo(4 + 2 * diskFaults.size());

@@ -104,6 +104,12 @@ public final class RunContext {
         if (plan.has(Feature.TUNING) && plan.chance("short logs", 40)) {
             node.tune(Tuning.SHORT_RAFT_LOGS);
         }
+        if (plan.has(Feature.FAST_DISKS) && plan.chance("fast disk " + number, 80)) {
+            node.disk().makeFast();
+        }
+        if (plan.has(Feature.RELAXED_FSYNC)) {
+            node.disk().keepUnsyncedWrites();
+        }
         nodes.add(node);
         return node;
     }

@@ -22,6 +22,7 @@ public enum Fault {
     HUNG_DISK(1),
     SLOW_DISK(1),
     FULL_DISK(1),
+    FAILED_SYNC(1),
     LOST_DISK(3),
     CORRUPT_DISK(3),
     CLOCK_STEP(1),

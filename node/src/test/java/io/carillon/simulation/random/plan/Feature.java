@@ -4,6 +4,10 @@ package io.carillon.simulation.random.plan;
 public enum Feature {
     /** Timeouts, windows and buffers other than the defaults. */
     TUNING(70, 1),
+    /** Disks so fast that idle loops sync them inline. */
+    FAST_DISKS(35, 1),
+    /** {@code storage.fsync} is an interval or {@code os}, and no fault loses a write. */
+    RELAXED_FSYNC(8, 1),
     CHURN(70, 1),
     CLEAN_SESSIONS(50, 1),
     EXPIRING_SESSIONS(35, 1),
@@ -50,6 +54,7 @@ public enum Feature {
 
     boolean changesDefaults() {
         return this == TUNING
+                || this == RELAXED_FSYNC
                 || this == SMALL_QUEUES
                 || this == PROTECTED_QUEUES
                 || this == EVICTION

@@ -25,6 +25,9 @@ public final class Settings {
             draw("mqtt.sessions.offlineInMemory", 0, 0, 8, 32);
         }
         sometimes(DISCONNECT_ON_REJECTION, true);
+        if (plan.has(Feature.RELAXED_FSYNC)) {
+            draw("storage.fsync", "os", "10ms", "1s");
+        }
         if (plan.has(Feature.TUNING)) {
             sometimes("mqtt.maxInflight", 1, 4, 20);
             sometimes("mqtt.outbound.slowReaderTimeout", "30s", "1h");

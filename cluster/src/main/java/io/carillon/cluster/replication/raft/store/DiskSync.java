@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ public final class DiskSync {
     private final SyncPacer pacer = new SyncPacer();
     private final SyncPolicy policy;
     private final Loop committer;
-    private final boolean mayUseIdleLoops;
+    private final Predicate<TimedSync> syncsInline;
     private final Consumer<Loop> beforeWaiting;
     private final Map<Loop, List<WriteGate>> gates = new ConcurrentHashMap<>();
     private final AtomicBoolean requested = new AtomicBoolean();
@@ -35,7 +36,7 @@ public final class DiskSync {
     private volatile boolean closed;
 
     /**
-     * @param mayUseIdleLoops whether a loop that has nothing to do may wait for a quick disk itself
+     * @param syncsInline whether the disk is so fast that an idle loop may sync it itself
      * @param beforeWaiting told that a loop is about to wait
      * @param failed told the reason, once, on whatever thread meets the error
      */
@@ -43,13 +44,13 @@ public final class DiskSync {
             Store store,
             SyncPolicy policy,
             Loop committer,
-            boolean mayUseIdleLoops,
+            Predicate<TimedSync> syncsInline,
             Consumer<Loop> beforeWaiting,
             Consumer<String> failed) {
         this.disk = new TimedSync(store, failed);
         this.policy = policy;
         this.committer = committer;
-        this.mayUseIdleLoops = mayUseIdleLoops;
+        this.syncsInline = syncsInline;
         this.beforeWaiting = beforeWaiting;
         if (policy instanceof SyncPolicy.Interval interval) {
             disk.every(interval.millis(), committer, () -> closed);
@@ -139,7 +140,7 @@ public final class DiskSync {
     }
 
     private boolean isIdle(Loop loop) {
-        return mayUseIdleLoops && loop.pending() == 0 && disk.isQuick();
+        return loop.pending() == 0 && syncsInline.test(disk);
     }
 
     private void syncFrom(Loop loop) {
