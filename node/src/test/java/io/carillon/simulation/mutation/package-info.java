@@ -1,0 +1,2 @@
+/** Measures which planted bugs the simulator finds. */
+package io.carillon.simulation.mutation;

@@ -1,0 +1,16 @@
+package io.carillon.simulation.random;
+
+import io.carillon.simulation.random.plan.Plan;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The violation that fails a seed, or null. Uses only JDK types, for callers in another class
+ * loader.
+ */
+public final class Verdict implements LongFunction<@Nullable String> {
+    @Override
+    public @Nullable String apply(long seed) {
+        return Run.of(Plan.of(seed), false).failure(false).map(Object::toString).orElse(null);
+    }
+}
