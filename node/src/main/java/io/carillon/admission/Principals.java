@@ -163,6 +163,7 @@ public final class Principals {
                 principal.groups().stream()
                         .filter(fact -> fact.startsWith(TOKEN_STREAM))
                         .map(fact -> fact.substring(TOKEN_STREAM.length()))
+                        .sorted()
                         .collect(Collectors.joining(FACT, TOKEN_FILTERS, "")));
         return new Principal(principal.userName(), facts);
     }

@@ -37,7 +37,8 @@ public record Principal(@Nullable String userName, Set<String> groups) {
 
     void putGroups(FieldWriter out) {
         out.putNumber(groups.size());
-        groups.forEach(out::putText);
+        // Sorted, because the order of an immutable set differs between JVMs.
+        groups.stream().sorted().forEach(out::putText);
     }
 
     /** What {@link #putTo} wrote. */

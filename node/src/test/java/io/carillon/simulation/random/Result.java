@@ -1,6 +1,7 @@
 package io.carillon.simulation.random;
 
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.JudgedShares;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.Violation;
 import io.carillon.simulation.random.plan.Fault;
@@ -23,6 +24,7 @@ record Result(
         long acknowledged,
         Map<Fault, Integer> faults,
         Set<RareState> reached,
+        JudgedShares shares,
         List<Violation> violations,
         List<String> trace) {
     /** The first violation that fails the run. */

@@ -91,6 +91,7 @@ final class Run {
                 run.messages.stream().filter(Published::isAcknowledged).count(),
                 run.injected,
                 run.findings.reached(),
+                run.findings.shares,
                 run.findings.violations(),
                 run.trace.lines());
     }
@@ -179,7 +180,7 @@ final class Run {
     }
 
     private void timeFailover() {
-        if (plan.has(Fault.TIMED_FAILOVER)) {
+        if (plan.has(Fault.TIMED_FAILOVER) && !plan.has(Feature.SINGLE_FAULTS)) {
             run.world.pass(ConnectionCheck.AFTERMATH_MILLIS);
             List<String> unserved =
                     probes.unserved(faults.failOne(FAILOVER_MILLIS + 500), FAILOVER_MILLIS);
@@ -191,8 +192,12 @@ final class Run {
     }
 
     private void injectFaults() {
-        faults.start();
-        run.world.passUntil(1_000L * plan.seconds(), run.findings::hasFailed);
+        if (plan.has(Feature.SINGLE_FAULTS)) {
+            new SingleFaults(run, faults, probes).inject();
+        } else {
+            faults.start();
+            run.world.passUntil(1_000L * plan.seconds(), run.findings::hasFailed);
+        }
         run.active = false;
     }
 
@@ -276,8 +281,7 @@ final class Run {
             findings = new Findings();
             check.accept(findings);
         } while (findings.hasFailed() && run.now() < start + millis);
-        findings.violations().forEach(each -> run.findings.report(each.check(), each.text()));
-        findings.reached().forEach(run.findings::reach);
+        run.findings.addAll(findings);
     }
 
     private long recoveryMillis() {

@@ -1,8 +1,11 @@
 package io.carillon.simulation.random;
 
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.JudgedShares;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.plan.Fault;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +16,18 @@ final class Summary {
     private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
     private final Map<RareState, Integer> reached = new EnumMap<>(RareState.class);
     private final Map<Check, Integer> violated = new EnumMap<>(Check.class);
+    final JudgedShares allRuns = new JudgedShares();
+    final JudgedShares singleFaultRuns = new JudgedShares();
     private long runs;
     private long millis;
     private long acknowledged;
 
     synchronized void add(Result result) {
         runs++;
+        allRuns.add(result.shares());
+        if (result.plan().has(Feature.SINGLE_FAULTS)) {
+            singleFaultRuns.add(result.shares());
+        }
         millis += result.millis();
         acknowledged += result.acknowledged();
         result.faults().forEach((fault, count) -> faults.merge(fault, count, Integer::sum));
@@ -38,22 +47,42 @@ final class Summary {
                 .toList();
     }
 
+    private String judged() {
+        StringBuilder table =
+                new StringBuilder(
+                        "%-24s %-17s %-17s %s%n"
+                                .formatted("Judged", "single-fault runs", "all runs", "excuses"));
+        for (Obligation each : Obligation.values()) {
+            table.append(
+                    "%-24s %3d %% of %-8d %3d %% of %-8d %s%n"
+                            .formatted(
+                                    each,
+                                    singleFaultRuns.percent(each),
+                                    singleFaultRuns.total(each),
+                                    allRuns.percent(each),
+                                    allRuns.total(each),
+                                    allRuns.excuses(each)));
+        }
+        return table.toString();
+    }
+
     @Override
     public synchronized String toString() {
-        return """
+        return judged()
+                + """
                 Faults: %s
                 Runs that reached: %s
                 Never reached: %s
                 Runs that violated: %s
                 %d runs, %d simulated seconds, %d acknowledged messages, %d faults"""
-                .formatted(
-                        faults,
-                        reached,
-                        neverReached(),
-                        violated,
-                        runs,
-                        millis / 1_000,
-                        acknowledged,
-                        faults());
+                        .formatted(
+                                faults,
+                                reached,
+                                neverReached(),
+                                violated,
+                                runs,
+                                millis / 1_000,
+                                acknowledged,
+                                faults());
     }
 }

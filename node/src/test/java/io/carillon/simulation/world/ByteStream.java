@@ -94,6 +94,10 @@ final class ByteStream {
         return segment;
     }
 
+    boolean isCongested() {
+        return lastArrival > world.now() + 10;
+    }
+
     boolean hasData() {
         return !arrived.isEmpty();
     }

@@ -30,6 +30,10 @@ public final class ClientCodec {
         decoder.accepted(encoder.version(), maximum);
     }
 
+    public void useTopicAliases(int maximum) {
+        encoder.peer(Integer.MAX_VALUE, true, maximum);
+    }
+
     public byte[] encode(Packet packet) {
         ByteBuf bytes = HeapAllocator.UNTRACKED.buffer();
         encoder.encode(packet, bytes);

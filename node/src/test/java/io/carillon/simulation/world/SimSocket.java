@@ -107,6 +107,11 @@ public final class SimSocket {
         return up.endedAt < other.up.beganAt;
     }
 
+    /** Whether data that a slow link delayed is still in flight. */
+    public boolean isCongested() {
+        return up.isCongested() || down.isCongested();
+    }
+
     public boolean isOpenAtServer() {
         return channel != null && channel.isOpen();
     }

@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.fault;
 
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNode;
 import java.util.List;
@@ -22,12 +23,16 @@ final class DiskFaults {
 
     boolean hang(SimNode node, long millis) {
         node.disk().hang(millis);
-        return outages.note(node + "'s disk hangs for " + millis + " ms", millis);
+        return outages.note(
+                run.plan.nodes() == 1 || millis < 2_000 ? Impact.delay(node) : Impact.failure(node),
+                node + "'s disk hangs for " + millis + " ms",
+                millis);
     }
 
     boolean slow(SimNode node, long millis) {
         int delay = run.any(List.of(20, 200, 1_000));
         return outages.begin(
+                Impact.delay(node),
                 node + "'s disk is slow",
                 millis,
                 () -> node.disk().syncDelay(delay),
@@ -50,6 +55,7 @@ final class DiskFaults {
         }
         long leftBytes = run.world.chance(30) ? 0 : 24 << 20;
         return outages.begin(
+                Impact.failure(node),
                 node + "'s disk is full",
                 1_000 + millis,
                 () -> node.disk().foreignBytes(Math.max(0, node.disk().freeBytes() - leftBytes)),
@@ -72,7 +78,7 @@ final class DiskFaults {
         }
         nodes.crash(node, outages.drawMillis());
         node.disk().wipe();
-        return outages.note(node + " loses its disk", 0);
+        return outages.note(Impact.failure(node), node + " loses its disk", 0);
     }
 
     /** The node has to repair this itself. */
@@ -81,7 +87,7 @@ final class DiskFaults {
             return false;
         }
         node.disk().corrupt();
-        return outages.note(node + "'s disk is corrupt", 0);
+        return outages.note(Impact.failure(node), node + "'s disk is corrupt", 0);
     }
 
     static boolean hasBadStore(SimNode node) {

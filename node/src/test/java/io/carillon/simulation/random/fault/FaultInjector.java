@@ -3,6 +3,7 @@ package io.carillon.simulation.random.fault;
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Fault;
@@ -37,11 +38,14 @@ public final class FaultInjector {
         disks = new DiskFaults(run, outages, nodes, redundancy);
         operations = new Operations(run, outages, nodes, network, redundancy);
         clients = new ClientFaults(run, victims);
+        run.health.begin(Impact.OUTAGE).repairAt(0); // until the nodes have started
         run.every(
                 Timeline.SLOT_MILLIS,
                 () -> {
                     nodes.supervise();
-                    if (!isHealthy()) {
+                    boolean healthy = isHealthy();
+                    run.health.sample(healthy, this::works);
+                    if (!healthy) {
                         run.timeline.disturb(run.now() - Timeline.SLOT_MILLIS, run.now());
                     }
                 });
@@ -54,13 +58,17 @@ public final class FaultInjector {
     public boolean isHealthy() {
         return outages.isEmpty()
                 && operations.areFinished()
-                && withBadStore().isEmpty()
-                && run.nodes.stream()
-                        .allMatch(
-                                node -> node.isReady() && !node.isPaused() && nodes.isRunning(node))
+                && run.nodes.stream().allMatch(this::works)
                 && (run.plan.nodes() == 1
                         || run.cluster.network().isWhole()
                                 && run.cluster.membership().isComplete());
+    }
+
+    private boolean works(SimNode node) {
+        return node.isReady()
+                && !node.isPaused()
+                && nodes.isRunning(node)
+                && !DiskFaults.hasBadStore(node);
     }
 
     /** The nodes whose store has failed, is corrupt or is being rebuilt. */
@@ -83,18 +91,18 @@ public final class FaultInjector {
                     if (run.world.chance(30)) {
                         run.bursts.forEach(Runnable::run);
                     }
-                    run.world.in(run.world.upTo(30), this::injectAny);
+                    run.world.in(run.world.upTo(30), () -> injectAny(run.plan.faults()));
                 });
     }
 
-    private void injectAny() {
-        for (int attempt = 0; attempt < 5 && run.active; attempt++) {
+    public void injectAny(List<Fault> choices) {
+        for (int attempt = 0; attempt < 5 && run.active && !choices.isEmpty(); attempt++) {
             boolean outage =
                     attempt == 0
-                            && run.plan.has(Fault.SHARD_OUTAGE)
+                            && choices.contains(Fault.SHARD_OUTAGE)
                             && isHealthy()
                             && run.world.chance(50);
-            Fault fault = outage ? Fault.SHARD_OUTAGE : run.any(run.plan.faults());
+            Fault fault = outage ? Fault.SHARD_OUTAGE : run.any(choices);
             SimNode node = run.any(run.nodes);
             if (nodes.isRunning(node) && inject(fault, node, outages.drawMillis())) {
                 run.injected.merge(fault, 1, Integer::sum);

@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.fault;
 
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNetwork;
 import io.carillon.simulation.world.SimNode;
@@ -7,6 +8,7 @@ import io.carillon.simulation.world.SimWan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Partitions of every shape between nodes. */
 final class NetworkFaults {
@@ -55,10 +57,21 @@ final class NetworkFaults {
 
     boolean cut(List<SimNode> from, List<SimNode> to, boolean bothWays, long millis) {
         return outages.begin(
+                impactOfCut(from, to, bothWays),
                 from + (bothWays ? " is cut off from " : " cannot send to ") + to,
                 millis,
                 () -> change(from, to, bothWays, 1),
                 () -> change(from, to, bothWays, -1));
+    }
+
+    private Impact impactOfCut(List<SimNode> from, List<SimNode> to, boolean bothWays) {
+        if (from.size() + to.size() < run.nodes.size()) {
+            return new Impact(
+                    Impact.Kind.ASYMMETRIC, Stream.concat(from.stream(), to.stream()).toList());
+        }
+        return new Impact(
+                bothWays ? Impact.Kind.PARTITION : Impact.Kind.ASYMMETRIC,
+                from.size() <= to.size() ? from : to);
     }
 
     private void change(List<SimNode> from, List<SimNode> to, boolean bothWays, int delta) {
@@ -80,7 +93,10 @@ final class NetworkFaults {
     boolean breakLink(SimNode node) {
         SimNode peer = peerOf(node);
         run.cluster.network().breakConnections(node.number(), peer.number());
-        return outages.note("the link of " + node + " and " + peer + " breaks", 1_000);
+        return outages.note(
+                Impact.delay(node, peer),
+                "the link of " + node + " and " + peer + " breaks",
+                1_000);
     }
 
     boolean failLane(SimNode node) {
@@ -97,6 +113,9 @@ final class NetworkFaults {
             default -> run.cluster.network().stallLane(node, peer, lane, millis);
         }
         return outages.begin(
+                millis < 2_000
+                        ? Impact.delay(node, peer)
+                        : new Impact(Impact.Kind.ASYMMETRIC, List.of(node, peer)),
                 "lane " + lane + " of " + node + " to " + peer + " " + kind,
                 millis,
                 () -> {},
@@ -107,12 +126,14 @@ final class NetworkFaults {
         if (run.world.chance(50)) {
             SimNetwork network = run.cluster.network();
             return outages.begin(
+                    Impact.delay(node),
                     node + " has a high latency",
                     2 * outages.drawMillis(),
                     () -> network.delay(node, 100 + run.world.upTo(400)),
                     () -> network.delay(node, 0));
         }
         return outages.begin(
+                new Impact(Impact.Kind.DELAY, List.copyOf(run.nodes)),
                 "the network is slow",
                 outages.drawMillis(),
                 () -> run.cluster.network().slow(true),
@@ -121,7 +142,8 @@ final class NetworkFaults {
 
     boolean suspect(SimNode node) {
         run.cluster.membership().evictByMistake(node);
-        return outages.note(node + " is evicted from the membership by mistake", 0);
+        return outages.note(
+                Impact.failure(node), node + " is evicted from the membership by mistake", 0);
     }
 
     /** The link stays as it is until the next such fault, or the end of the run. */

@@ -1,6 +1,8 @@
 package io.carillon.simulation.random.fault;
 
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ final class NodeFaults {
 
     boolean crash(SimNode node, long millis) {
         return outages.begin(
+                Impact.failure(node),
                 node + " is down",
                 millis,
                 () -> {
@@ -57,7 +60,11 @@ final class NodeFaults {
         int syncMillis = run.world.upTo(2) * 20;
         node.disk().hang(syncMillis + 1);
         return outages.begin(
-                node + " is about to crash", syncMillis, () -> {}, () -> crash(node, millis));
+                Impact.failure(node),
+                node + " is about to crash",
+                syncMillis,
+                () -> {},
+                () -> crash(node, millis));
     }
 
     boolean powerLoss() {
@@ -91,6 +98,7 @@ final class NodeFaults {
         SimNode node = run.cluster.nodes().get(number);
         long hangMillis = 300 + run.world.upTo(600);
         outages.begin(
+                Impact.failure(node),
                 node + " hangs",
                 hangMillis,
                 () -> node.pause(hangMillis),
@@ -103,17 +111,26 @@ final class NodeFaults {
     boolean restart(SimNode node) {
 
         node.stop();
-        return outages.note(node + " restarts", 0);
+        return outages.note(Impact.failure(node), node + " restarts", 0);
     }
 
     boolean pause(SimNode node, long millis) {
-        return outages.begin(node + " is paused", millis, () -> node.pause(millis), () -> {});
+        return outages.begin(
+                millis < 2_500 ? Impact.delay(node) : Impact.failure(node),
+                node + " is paused",
+                millis,
+                () -> node.pause(millis),
+                () -> {});
     }
 
     boolean stepClock(SimNode node) {
         long step = run.any(List.of(300, 2_000, 20_000)) * (run.world.chance(50) ? 1L : -1L);
-        run.clockErrorMillis += Math.abs(step);
+        // A cluster uses the median of its clocks.
+        if (!run.plan.has(Feature.SINGLE_FAULTS) || run.plan.nodes() < 3) {
+            run.clockErrorMillis += Math.abs(step);
+        }
         return outages.begin(
+                Impact.delay(node),
                 node + "'s clock is off by " + step + " ms",
                 outages.drawMillis(),
                 () -> node.stepClock(step),
@@ -125,6 +142,7 @@ final class NodeFaults {
         long millis = outages.drawMillis();
         run.clockErrorMillis += millis / 100 + 1;
         return outages.begin(
+                Impact.NONE,
                 node + "'s clock drifts",
                 millis,
                 () -> node.driftClock(ppm),

@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.fault;
 
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNode;
@@ -44,6 +45,7 @@ final class Operations {
             int leader = run.cluster.leaderOf(shard);
             if (leader >= 0 && leader != to.number() && run.world.chance(70)) {
                 run.trace.add("FAULT shard", shard, "is transferred to", to);
+                run.health.transferBegins(shard);
                 run.cluster.transfer(shard, to.number());
                 any = true;
             }
@@ -60,6 +62,7 @@ final class Operations {
     boolean drain(SimNode node) {
         return areFinished()
                 && outages.begin(
+                        Impact.failure(node),
                         node + " is drained",
                         outages.drawMillis(),
                         () -> new SimOperator(node).drain(),
@@ -75,7 +78,8 @@ final class Operations {
             return false;
         }
         resize(run.nodes.size() + 1);
-        return outages.note(run.addNode() + " is added", 0);
+        SimNode node = run.addNode();
+        return outages.note(Impact.failure(node), node + " is added", 0);
     }
 
     /** Decommissions a node, or removes one that is permanently lost. */
@@ -86,12 +90,12 @@ final class Operations {
         leaving = node;
         if (run.world.chance(50)) {
             decommission(node);
-            return outages.note(node + " is decommissioned", 0);
+            return outages.note(Impact.failure(node), node + " is decommissioned", 0);
         }
         nodes.kill(node);
         run.nodes.remove(node);
         remove(node);
-        return outages.note(node + " is lost and removed", 0);
+        return outages.note(Impact.failure(node), node + " is lost and removed", 0);
     }
 
     private void decommission(SimNode node) {
@@ -127,7 +131,7 @@ final class Operations {
     }
 
     private void removed() {
-        outages.note(leaving + " has left", 2_000);
+        outages.note(Impact.failure(leaving), leaving + " has left", 2_000);
         run.findings.reach(RareState.NODE_REMOVED);
         resize(run.nodes.size());
         leaving = null;

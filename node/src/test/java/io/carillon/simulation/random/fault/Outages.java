@@ -1,6 +1,9 @@
 package io.carillon.simulation.random.fault;
 
+import io.carillon.simulation.random.history.Health;
+import io.carillon.simulation.random.history.Impact;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,27 +17,45 @@ final class Outages {
         this.run = run;
     }
 
-    /** Returns false, and does nothing, if the same fault is already in effect. */
+    /** For a fault that may affect every node. */
     boolean begin(String what, long millis, Runnable fault, Runnable repair) {
-        if (repairs.putIfAbsent(what, repair) != null) {
+        return begin(Impact.OUTAGE, what, millis, fault, repair);
+    }
+
+    /** Returns false, and does nothing, if the same fault is already in effect. */
+    boolean begin(Impact impact, String what, long millis, Runnable fault, Runnable repair) {
+        if (repairs.containsKey(what)) {
             return false;
         }
-        note(what + " for " + millis + " ms", 0);
+        Health.Episode episode = run.health.begin(impact);
+        Runnable recordedRepair =
+                () -> {
+                    episode.repairAt(run.now());
+                    repair.run();
+                };
+        repairs.put(what, recordedRepair);
+        note(Impact.NONE, what + " for " + millis + " ms", 0);
         fault.run();
-        run.world.in(millis, () -> end(what, repair));
+        run.world.in(millis, () -> end(what, recordedRepair));
         return true;
     }
 
-    /** Records a fault that ends by itself. */
+    /** For a fault that may affect every node. */
     boolean note(String what, long millis) {
+        return note(Impact.OUTAGE, what, millis);
+    }
+
+    /** Records a fault that ends by itself. */
+    boolean note(Impact impact, String what, long millis) {
         run.trace.add("FAULT", what);
         run.timeline.disturb(run.now(), run.now() + millis);
+        run.health.begin(impact).repairAt(run.now() + millis);
         return true;
     }
 
     private void end(String what, Runnable repair) {
         if (repairs.remove(what, repair)) {
-            note("ends: " + what, 0);
+            note(Impact.NONE, "ends: " + what, 0);
             repair.run();
         }
     }
@@ -51,6 +72,10 @@ final class Outages {
 
     /** Mostly short, so that the cluster makes progress, and sometimes beyond every timeout. */
     long drawMillis() {
+        if (run.plan.has(Feature.SINGLE_FAULTS) && run.plan.nodes() > 2 && run.world.chance(35)) {
+            // The cluster has to recover before the repair.
+            return 5_500 + run.world.upTo(3_000);
+        }
         return 20 + run.world.upTo(run.any(List.of(300, 1_500, 1_500, 4_000, 4_000, 12_000)));
     }
 }

@@ -45,6 +45,9 @@ public final class RunContext {
     /** Disturbed while a fault that clients may notice lasts, or a node is not ready. */
     public final Timeline timeline = new Timeline();
 
+    /** The same for each node and shard. Checks use this one, so that excuses stay local. */
+    public final Health health = new Health(this);
+
     /** The filters of receivers that can fill up and then reject messages. */
     public final List<String> limitedFilters = new ArrayList<>();
 

@@ -29,6 +29,23 @@ public final class Timeline {
         return start + millis;
     }
 
+    /** The same for a period in which none of the timelines is disturbed. */
+    public static long afterCalm(long fromMillis, long millis, Timeline... all) {
+        long start = fromMillis;
+        for (long before = start - 1; before != start; ) {
+            before = start;
+            for (Timeline each : all) {
+                start = each.afterCalm(start, millis) - millis;
+            }
+        }
+        return start + millis;
+    }
+
+    /** The start of the disturbance that was in effect at that time, or else that time. */
+    public long disturbedSince(long millis) {
+        return Math.min(millis, (disturbed.previousClearBit(slot(millis)) + 1L) * SLOT_MILLIS);
+    }
+
     private static int slot(long millis) {
         return (int) (Math.max(0, millis) / SLOT_MILLIS);
     }

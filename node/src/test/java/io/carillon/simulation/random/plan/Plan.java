@@ -36,7 +36,10 @@ public record Plan(
         Plan plan = new Plan(seed, size, 0, SECONDS, List.of(), List.of());
         // With few kinds of faults, each occurs often enough to meet itself and the others.
         boolean calm = plan.chance("calm", 15);
-        int faultPercent = calm ? 70 : plan.pick("fault kinds", 15, 30, 30, 60);
+        int faultPercent =
+                calm || plan.chance(Feature.SINGLE_FAULTS.name(), Feature.SINGLE_FAULTS.percent)
+                        ? 70
+                        : plan.pick("fault kinds", 15, 30, 30, 60);
         return plan.with(
                 Stream.of(Feature.values())
                         .filter(each -> plan.chance(each.name(), each.percent))

@@ -1,0 +1,196 @@
+package io.carillon.simulation.random.history;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
+
+import io.carillon.shard.Shards;
+import io.carillon.simulation.world.SimNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Which nodes and shards the injected faults can have affected, and when. A node that fails without
+ * such a cause is not excused.
+ */
+public final class Health {
+    /** Faults that are closer than this count as simultaneous. */
+    public static final long AFTERMATH_MILLIS = 6_000;
+
+    /** A node that is ready again may still be closing the connections that it lost. */
+    private static final long SETTLING_MILLIS = 500;
+
+    /** One fault, from its injection until its nodes have recovered. */
+    public static final class Episode {
+        private final Impact impact;
+        private final long beganAt;
+        private long repairedAt = NEVER;
+        private long feltUntil;
+
+        private Episode(Impact impact, long beganAt) {
+            this.impact = impact;
+            this.beganAt = beganAt;
+            feltUntil = beganAt;
+        }
+
+        public void repairAt(long millis) {
+            repairedAt = millis;
+            boolean cut =
+                    impact.kind() == Impact.Kind.PARTITION
+                            || impact.kind() == Impact.Kind.ASYMMETRIC;
+            feltUntil = millis + (cut ? Math.min(millis - beganAt, AFTERMATH_MILLIS) : 0);
+        }
+    }
+
+    private final RunContext run;
+    private final List<Episode> episodes = new ArrayList<>();
+    private final Map<SimNode, Timeline> troubled = new IdentityHashMap<>();
+    private final Map<SimNode, Timeline> failed = new IdentityHashMap<>();
+    private final Map<Integer, Timeline> unsteady = new HashMap<>();
+    private final Map<Integer, Integer> leaders = new HashMap<>();
+    private final Timeline failover = new Timeline();
+    private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+    Health(RunContext run) {
+        this.run = run;
+    }
+
+    public Episode begin(Impact impact) {
+        Episode episode = new Episode(impact, run.now());
+        if (impact.kind() != Impact.Kind.NONE) {
+            episodes.add(episode);
+            if (impact.kind() != Impact.Kind.DELAY) {
+                failover.disturb(run.now(), run.now() + impact.failoverMillis());
+            }
+        }
+        return episode;
+    }
+
+    /** A transfer pauses its shard even if it fails, and for long if its target has failed. */
+    public void transferBegins(int shard) {
+        long until = run.now() + (episodes.isEmpty() ? SLOT_MILLIS : AFTERMATH_MILLIS);
+        shard(shard).disturb(run.now(), until);
+        if (!episodes.isEmpty()) {
+            failover.disturb(run.now(), until);
+        }
+    }
+
+    /** Records the slot that has just ended. */
+    public void sample(boolean clusterIsHealthy, Predicate<SimNode> works) {
+        long now = run.now();
+        episodes.removeIf(each -> now > each.feltUntil + AFTERMATH_MILLIS);
+        boolean allRepaired = episodes.stream().allMatch(each -> each.repairedAt <= now);
+        boolean tolerated = areFaultsTolerated();
+        for (Episode episode : episodes) {
+            Impact impact = episode.impact;
+            List<SimNode> nodes = tolerated ? impact.nodes() : run.cluster.nodes();
+            if (now < episode.repairedAt
+                    || allRepaired && !clusterIsHealthy
+                    || nodes.stream()
+                            .anyMatch(
+                                    node ->
+                                            run.nodes.contains(node)
+                                                    && !works.test(node)
+                                                    && !isUnderFault(node))) {
+                episode.feltUntil = Math.max(episode.feltUntil, now);
+            }
+            // One fault can delay the detection of another.
+            if (now <= episode.feltUntil + SETTLING_MILLIS || !tolerated && run.plan.nodes() > 1) {
+                nodes.forEach(node -> mark(troubled(node)));
+                if (!isOneDelay()) {
+                    nodes.forEach(node -> mark(failed(node)));
+                }
+                if (!tolerated || impact.kind() == Impact.Kind.DELAY || now >= episode.repairedAt) {
+                    mark(failover);
+                }
+            }
+        }
+        sampleLeaders();
+        if (run.clockErrorMillis != clockErrors.lastEntry().getValue()) {
+            clockErrors.put(now - SLOT_MILLIS, run.clockErrorMillis);
+        }
+    }
+
+    private void sampleLeaders() {
+        for (int shard = 0; shard < run.plan.shards(); shard++) {
+            int leader = run.cluster.leaderOf(shard);
+            if (!Objects.equals(leaders.put(shard, leader), leader)
+                    || leader < 0
+                    || !troubled(run.cluster.nodes().get(leader)).isCalm(run.now(), run.now())) {
+                shard(shard).disturb(run.now() - 2 * SLOT_MILLIS, run.now() + SLOT_MILLIS);
+            }
+        }
+    }
+
+    private void mark(Timeline timeline) {
+        timeline.disturb(run.now() - SLOT_MILLIS, run.now());
+    }
+
+    private boolean isUnderFault(SimNode node) {
+        return episodes.stream()
+                .anyMatch(
+                        each -> run.now() < each.repairedAt && each.impact.nodes().contains(node));
+    }
+
+    private boolean isOneDelay() {
+        return episodes.size() == 1 && episodes.getFirst().impact.kind() == Impact.Kind.DELAY;
+    }
+
+    /** Whether the recent faults together leave every shard a quorum. */
+    public boolean areFaultsTolerated() {
+        long lost =
+                episodes.size() == 1 && episodes.getFirst().impact.kind() == Impact.Kind.ASYMMETRIC
+                        ? 1
+                        : episodes.stream()
+                                .flatMap(each -> each.impact.nodes().stream())
+                                .distinct()
+                                .count();
+        return isOneDelay()
+                || lost <= (run.plan.replicas() - 1) / 2
+                        && episodes.stream()
+                                .noneMatch(each -> each.impact.kind() == Impact.Kind.OUTAGE);
+    }
+
+    /** Those of the faults that are in effect or in their aftermath. */
+    public List<Impact> impacts() {
+        return episodes.stream().map(each -> each.impact).toList();
+    }
+
+    /** When the node may have been slow, or have lost QoS 0 messages. Includes {@link #failed}. */
+    public Timeline troubled(SimNode node) {
+        return troubled.computeIfAbsent(node, _ -> new Timeline());
+    }
+
+    /** When the node may have rejected or disconnected its clients. */
+    public Timeline failed(SimNode node) {
+        return failed.computeIfAbsent(node, _ -> new Timeline());
+    }
+
+    /** When even the clients of healthy nodes may have had to wait. */
+    public Timeline failover() {
+        return failover;
+    }
+
+    /** When the client's shard changed its leader, or had a troubled one. */
+    public Timeline shardOf(String clientId) {
+        return shard(Shards.number(clientId, run.plan.shards()));
+    }
+
+    private Timeline shard(int number) {
+        return unsteady.computeIfAbsent(number, _ -> new Timeline());
+    }
+
+    public boolean wereAllShardsSteady(long from, long to) {
+        return unsteady.values().stream().allMatch(each -> each.isCalm(from, to));
+    }
+
+    /** How wrong a deadline may have been at that time. */
+    public long clockError(long millis) {
+        return clockErrors.floorEntry(millis).getValue();
+    }
+}

@@ -1,0 +1,39 @@
+package io.carillon.simulation.random.history;
+
+import io.carillon.simulation.world.SimNode;
+import java.util.List;
+
+/** Which nodes a fault may affect, and how. */
+public record Impact(Kind kind, List<SimNode> nodes) {
+    /** From mild to severe. */
+    public enum Kind {
+        /** No client may notice it. */
+        NONE,
+        /** Everything may be slow, but no client is disconnected or rejected. */
+        DELAY,
+        /** The nodes may lose their clients. The others serve again within five seconds (P9). */
+        FAILURE,
+        /** The same, but TCP may need as long again to resume after the repair. */
+        PARTITION,
+        /** A one-way or partial partition. One of the nodes is excluded within ten seconds. */
+        ASYMMETRIC,
+        /** Every node may fail. */
+        OUTAGE
+    }
+
+    public static final Impact NONE = new Impact(Kind.NONE, List.of());
+    public static final Impact OUTAGE = new Impact(Kind.OUTAGE, List.of());
+
+    public static Impact delay(SimNode... nodes) {
+        return new Impact(Kind.DELAY, List.of(nodes));
+    }
+
+    public static Impact failure(SimNode node) {
+        return new Impact(Kind.FAILURE, List.of(node));
+    }
+
+    /** How long the clients of other nodes may have to wait. */
+    public long failoverMillis() {
+        return kind == Kind.ASYMMETRIC ? 11_000 : 5_000;
+    }
+}
