@@ -241,6 +241,23 @@ class JobFailureTest {
         assertEquals(order, bench.finished.toString());
     }
 
+    @Test
+    void aStickyJobIsOvertakenOnlyOnceItIsADeadLetter() {
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.inflight = 1;
+        bench.deliveries = 2;
+        bench.start(false);
+        bench.publish(3);
+        SimWorker worker = bench.worker();
+        worker.answer = id -> id <= 4 ? later(id, "1") : new Puback(id);
+        bench.awaitFinished(1);
+        assertEquals(List.of(0, 1), bench.deadLetters());
+        bench.call(letters -> letters.replay("$queue/q", 0, 1, false));
+        bench.awaitFinished(2);
+        assertEquals(List.of(0, 0, 1, 1, 2, 0), worker.numbers());
+        assertEquals(List.of(1), bench.deadLetters());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theCountAndTheBackoffSurviveAFailover(boolean clustered) {

@@ -207,15 +207,13 @@ public final class Jobs implements Workload {
                                             checkCause(run.identify(letter.rejected().message())));
                             if (!letters.isEmpty()) {
                                 run.findings.reach(RareState.DEAD_LETTER);
+                                // A newer one would return without having been recorded.
+                                long end = letters.getLast().entry().seq() + 1;
                                 run.onLeader(
                                                 id,
                                                 shards ->
                                                         new DeadLetterQueues(shards)
-                                                                .replay(
-                                                                        id,
-                                                                        0,
-                                                                        Long.MAX_VALUE,
-                                                                        false))
+                                                                .replay(id, 0, end, false))
                                         .thenRun(
                                                 () ->
                                                         run.findings.reach(
