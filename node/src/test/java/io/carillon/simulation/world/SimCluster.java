@@ -3,18 +3,21 @@ package io.carillon.simulation.world;
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.ShardId;
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.simulation.invariant.Invariants;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Simulated machines and the network between them. */
 public final class SimCluster {
     public final SimAuthService authService = new SimAuthService();
     final World world;
+    @Nullable Invariants invariants;
     private final List<SimNode> nodes = new ArrayList<>();
     private final SimNetwork network;
     private final SimMembership membership;
@@ -24,6 +27,7 @@ public final class SimCluster {
 
     public SimCluster(World world) {
         this.world = world;
+
         network = new SimNetwork(this);
         membership = new SimMembership(this);
     }
@@ -54,6 +58,11 @@ public final class SimCluster {
 
     public @Nullable SimWan wan() {
         return wan;
+    }
+
+    /** For later starts. */
+    public void checkInvariants(Consumer<String> onViolation) {
+        invariants = new Invariants(world::now, onViolation);
     }
 
     public SimNetwork network() {

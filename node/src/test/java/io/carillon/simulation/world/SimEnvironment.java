@@ -83,6 +83,19 @@ final class SimEnvironment implements Environment {
         return peer.diverged() + loops.stream().mapToLong(SimLoop::failures).sum();
     }
 
+    void afterShardTurns(Runnable check) {
+        loops.stream()
+                .filter(loop -> loop.name().startsWith("shard-"))
+                .forEach(
+                        loop ->
+                                loop.afterEachTurn(
+                                        () -> {
+                                            if (alive) {
+                                                check.run();
+                                            }
+                                        }));
+    }
+
     int timers() {
         return loops.stream().mapToInt(SimLoop::timers).sum()
                 + eventLoops.stream().mapToInt(SimEventLoop::timers).sum();

@@ -127,6 +127,10 @@ public final class SimNode {
             mayRebuild = StoreRecovery.mayRebuildAtStart(config.config());
             ListenCounts counts = new ListenCounts();
             core = Core.start(config, process, parts, counts.refusals());
+            if (cluster.invariants != null) {
+                process.afterShardTurns(
+                        cluster.invariants.watch(id(), disk.store(), core.shards()));
+            }
             clients = new ClientService(core);
             metrics = clients.counters(counts).build();
             clients.listen(metrics, parts, this::accept);

@@ -69,7 +69,13 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
                 new RaftHost(
                         self,
                         store,
-                        ends.transport(),
+                        cluster.invariants == null
+                                ? ends.transport()
+                                : cluster.invariants.watch(
+                                        self,
+                                        node.disk().store(),
+                                        settings.sync(),
+                                        ends.transport()),
                         () -> Instant.ofEpochMilli(process.monotonicMillis() - start),
                         process.startCommitter(),
                         process.startLoop("digest-0"),

@@ -150,6 +150,12 @@ public final class MemoryStore implements Store {
         return map(space).forReading().keySet().stream().map(byte[]::clone).toList();
     }
 
+    /** The value that a power loss would leave. */
+    public synchronized byte @Nullable [] getSynced(Space space, byte[] key) {
+        byte[] value = durableMap(space).forReading().get(key);
+        return value == null ? null : value.clone();
+    }
+
     /** Syncs that completed. */
     public synchronized long syncs() {
         return syncs;

@@ -21,6 +21,8 @@ public enum Check {
     PRESENCE,
     LIVENESS,
     BASELINE,
+    /** The internal state of a node is inconsistent, whether clients notice or not. */
+    INVARIANT,
     ERROR,
     /** A full or corrupt disk costs only its node, which recovers without an operator. */
     DISK_RECOVERY,

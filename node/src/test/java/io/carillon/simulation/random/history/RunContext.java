@@ -76,6 +76,7 @@ public final class RunContext {
         this.plan = plan;
         world = new World(new SplittableRandom(plan.seed()).nextLong() + plan.schedule());
         cluster = new SimCluster(world);
+        cluster.checkInvariants(text -> findings.report(Check.INVARIANT, text));
         settings = new Settings(plan);
         trace = new Trace(world, traced);
         fullGuaranteesFrom = plan.featureLevel() >= 3 ? 0 : NEVER;

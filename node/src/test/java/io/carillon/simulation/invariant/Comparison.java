@@ -1,0 +1,25 @@
+package io.carillon.simulation.invariant;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Reports where a part of a leader differs from the same part when it is loaded again. */
+record Comparison(String subject, Consumer<String> report) {
+    Comparison of(Object part) {
+        return new Comparison(subject + ", " + part, report);
+    }
+
+    void equal(String what, Object memory, Object reloaded) {
+        if (!Objects.equals(memory, reloaded)) {
+            report.accept(
+                    "%s: %s is %s in memory, but %s in its rows"
+                            .formatted(subject, what, memory, reloaded));
+        }
+    }
+
+    void fields(Object memory, Object reloaded, String... paths) {
+        for (String path : paths) {
+            equal(path, Fields.read(memory, path), Fields.read(reloaded, path));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.carillon.simulation.invariant;
+
+import io.carillon.shard.state.ShardContext;
+import io.carillon.storage.memory.MemoryStore;
+import java.util.function.Consumer;
+
+/**
+ * Checks a shard's {@link LeaderMemory} every few records, for short-lived states, and while it is
+ * idle.
+ */
+final class LeaderSampler {
+    private static final long INTERVAL_RECORDS = 5;
+    private static final long INTERVAL_MILLIS = 2_000;
+
+    /** Both intervals grow with the store, which bounds the cost. */
+    private static final long BYTES_PER_INTERVAL = 256 << 10;
+
+    private final Object shard;
+    private final MemoryStore store;
+    private final Consumer<String> report;
+    private long checkedRecord;
+    private long checkedMillis;
+    private long intervals = 1;
+
+    LeaderSampler(Object shard, MemoryStore store, Consumer<String> report) {
+        this.shard = shard;
+        this.store = store;
+        this.report = report;
+    }
+
+    void sample(long nowMillis) {
+        Object leadership = Fields.read(shard, "leadership");
+        if (!(Fields.read(leadership, "context") instanceof ShardContext context)) {
+            return;
+        }
+        long record = context.journal().newest();
+        if (Math.abs(record - checkedRecord) < intervals * INTERVAL_RECORDS
+                && nowMillis - checkedMillis < intervals * INTERVAL_MILLIS) {
+            return;
+        }
+        LeaderMemory memory = new LeaderMemory(leadership, store, report);
+        if (store.failure() == null && memory.isCommitted()) {
+            memory.check();
+            checkedRecord = record;
+            checkedMillis = nowMillis;
+            intervals = 1 + store.bytes() / BYTES_PER_INTERVAL;
+        }
+    }
+}
