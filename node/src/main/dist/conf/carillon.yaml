@@ -39,16 +39,20 @@ listeners:
     #bind: 127.0.0.1:1883 # example
     # On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho
     #disconnectOnRejection: false
+    # Limit unacknowledged bytes to what a client's link carries; for very slow links behind large buffers. It slows clients that acknowledge late
+    #paceByAcknowledgements: false
   #websocket:
     #type: ws # example
     #bind: 127.0.0.1:8083 # example
     # WebSocket paths, for ws and wss; '*' accepts any
     #path: /mqtt
     #disconnectOnRejection: false
+    #paceByAcknowledgements: false
   #tls:
     #type: mqtts # example
     #bind: 0.0.0.0:8883 # example
     #disconnectOnRejection: false
+    #paceByAcknowledgements: false
     #tls:
       # Server certificate chain (PEM); required for mqtts, wss and mqttsns
       #certificate: server.pem # example
@@ -79,6 +83,7 @@ listeners:
     #type: mqtt # example
     #bind: 0.0.0.0:1885 # example
     #disconnectOnRejection: false
+    #paceByAcknowledgements: false
     #proxy:
       # Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all other connections are rejected
       #networks: 10.0.0.0/24 # example
@@ -457,9 +462,9 @@ mqtt:
   #validatePayloadFormat: false
   # Maximum in-flight QoS 1 and 2 messages from a client (the broker's Receive Maximum)
   #receiveMax: 256
-  # Maximum in-flight QoS 1 and 2 messages to a client
+  # In-flight QoS 1 and 2 messages to a client; unless this is set, a client that sends a Receive Maximum gets that many
   #maxInflight: 64
-  # In-flight window for a session while its client acknowledges promptly, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
+  # How far the in-flight window grows for a client that acknowledges quickly or in batches, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
   #maxInflightFast: 1024
   # Maximum topic aliases that a client may use
   #topicAliasMax: 32

@@ -214,6 +214,8 @@ public record CarillonConfig(
                     ClusterKeys.SHARDS,
                     ClusterKeys.ZONE,
                     MqttKeys.CONNECT_TIMEOUT,
+                    MqttKeys.MAX_INFLIGHT,
+                    MqttKeys.MAX_INFLIGHT_FAST,
                     MqttKeys.QUEUE_MAX_MESSAGES,
                     MqttKeys.QUEUE_MAX_BYTES,
                     MqttKeys.QUEUE_POLICY,

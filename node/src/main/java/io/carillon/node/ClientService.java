@@ -255,6 +255,7 @@ public final class ClientService implements ConnectionHandlers {
                         config.get(AclKeys.DROP_DENIED_WILL),
                         config.get(MqttKeys.QUEUE_PREFIX),
                         listener.access().ignoreSdkSuffix(),
-                        listener.disconnectOnRejection()));
+                        listener.disconnectOnRejection(),
+                        listener.paceByAcknowledgements()));
     }
 }

@@ -239,6 +239,7 @@ final class Limits {
         int window = config.get(MqttKeys.MAX_INFLIGHT);
         int fastWindow = Math.max(window, config.get(MqttKeys.MAX_INFLIGHT_FAST));
 
+        int requestedWindow = requestedWindow(config, window, fastWindow);
         List<QueueLimits.ClientClass> classes = new ArrayList<>();
         for (ClientClassConfig each : config.classes()) {
             QueueLimits limits =
@@ -247,7 +248,10 @@ final class Limits {
                             each.queueBytesMax(),
                             dropOldest,
                             each.inflightMax().orElse(window),
-                            each.inflightMax().orElse(fastWindow));
+                            each.inflightMax().orElse(fastWindow),
+                            each.inflightMax().orElse(requestedWindow),
+                            List.of(),
+                            QueueLimits.Overflow.DROP);
             classes.add(
                     new QueueLimits.ClientClass(
                             each.users(),
@@ -264,7 +268,18 @@ final class Limits {
                 dropOldest,
                 window,
                 fastWindow,
+                requestedWindow,
                 classes,
                 overflow(config, false, false));
+    }
+
+    /** A configured window also limits clients that request a larger one. */
+    private static int requestedWindow(CarillonConfig config, int window, int fastWindow) {
+        if (config.isGiven(MqttKeys.MAX_INFLIGHT)) {
+            return window;
+        }
+        return config.isGiven(MqttKeys.MAX_INFLIGHT_FAST)
+                ? fastWindow
+                : QueueLimits.REQUESTED_INFLIGHT_MAX;
     }
 }

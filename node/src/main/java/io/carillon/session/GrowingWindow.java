@@ -3,13 +3,11 @@ package io.carillon.session;
 import java.util.function.IntConsumer;
 
 /**
- * The in-flight window of a persistent session with a fast client. Sending stores nothing, so
- * recovery needs a bound on what may have been sent. The window stays at its initial size until a
- * larger bound is durable.
+ * The in-flight window of a persistent session whose client needs a large one. Sending stores
+ * nothing, so recovery needs a bound on what may have been sent. The window stays at its initial
+ * size until a larger bound is durable.
  */
 public final class GrowingWindow {
-    /** Longer than a clean session's, because the round trip can include two busy nodes. */
-    public static final long PERIOD_MILLIS = 500;
 
     /** Keeps {@link #sentMax} far from the packet identifiers of withheld messages. */
     private static final int GROWN_MAX = 2_048;
@@ -30,14 +28,14 @@ public final class GrowingWindow {
         this.queue = queue;
         this.least = least;
         this.most = most;
-        this.limit = WindowLimit.withPeriod(least, most, PERIOD_MILLIS);
+        this.limit = new WindowLimit(least, most);
     }
 
     /** The largest window for a client. A keep-alive of 0 sets no bound. */
     public static int ceiling(QueueLimits limits, int receiveMaximum, int keepAliveSeconds) {
-        int least = limits.inflightMax();
-        int most = Math.max(least, Math.min(limits.fastInflightMax(), GROWN_MAX));
-        return Math.min(receiveMaximum, WindowLimit.ceiling(least, most, keepAliveSeconds));
+        return Math.max(
+                limits.leastWindow(receiveMaximum),
+                Math.min(GROWN_MAX, limits.largestWindow(receiveMaximum, keepAliveSeconds)));
     }
 
     /** How many stored messages may have been sent with a window of this size. */
@@ -71,8 +69,12 @@ public final class GrowingWindow {
         return trend.sample(queue.unsent(), queue.inflight(), nowMillis);
     }
 
-    void adapt(int inFlight, long nowMillis) {
-        limit.adapt(inFlight, nowMillis);
+    int least() {
+        return least;
+    }
+
+    void adapt(long nowMillis) {
+        limit.adapt(nowMillis);
     }
 
     /**
@@ -81,7 +83,8 @@ public final class GrowingWindow {
      */
     public void storeIfNeeded(IntConsumer append) {
         if (storedAt == NOT_STORED
-                && (limit.allowsMore(least, 0) || !hasFewerUnsettled(Outbox.UNSETTLED_MAX))) {
+                && ((queue.isWindowFull() && limit.allowsMore(queue.inflight(), 0))
+                        || !hasFewerUnsettled(Outbox.UNSETTLED_MAX))) {
             append.accept(sentMax(most));
             storedAt = queue.unsettle();
         }

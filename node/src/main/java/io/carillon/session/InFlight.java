@@ -27,6 +27,7 @@ final class InFlight {
     private int bytes;
     private long turn;
     private boolean exactlyOnce;
+    private boolean shared;
     private @Nullable Delivery delivery;
 
     /** Takes the place; {@code turn} grows with each message, so that the order is not lost. */
@@ -35,6 +36,7 @@ final class InFlight {
         this.bytes = delivery.message().bytes();
         this.turn = turn;
         this.exactlyOnce = delivery.qos() == QoS.EXACTLY_ONCE;
+        this.shared = delivery.share() != null;
         this.delivery = delivery;
     }
 
@@ -65,6 +67,10 @@ final class InFlight {
 
     int bytes() {
         return bytes;
+    }
+
+    int sharedBytes() {
+        return shared ? bytes : 0;
     }
 
     long turn() {

@@ -106,11 +106,11 @@ public final class Outbox {
         return sender != null && !sender.hasWindow();
     }
 
-    /** True if one more message would fit into the connected client's initial window. */
+    /** True if one more message would fit into the connected client's smallest window. */
     public boolean fitsWindow() {
         return sender != null
                 && Math.min(messages, sender.inflight() + nextSeq - sender.ready.nextSeq())
-                        < sender.window;
+                        < sender.leastWindow();
     }
 
     /** Committed messages that wait for the connected client's window. */
@@ -202,6 +202,9 @@ public final class Outbox {
         bytes += size;
         bytesEver += size;
         if (!qos.acknowledged()) {
+            if (sender != null) {
+                sender.queuedQos0(storesQos0() ? 0 : queued.seq());
+            }
             lastQos0Seq = queued.seq();
         }
         if (sender != null) {
@@ -237,7 +240,26 @@ public final class Outbox {
     /** True while a QoS 0 message waits here: another must not overtake it [MQTT-4.6.0-5]. */
     public boolean holdsQos0() {
         load();
+        return storesQos0() || (sender != null && sender.holdsQos0());
+    }
+
+    boolean storesQos0() {
         return lastQos0Seq >= sentSeq;
+    }
+
+    /** No QoS 0 message is stored at or behind this position. */
+    long qos0EndSeq() {
+        return lastQos0Seq + 1;
+    }
+
+    /** All QoS 0 messages have durably left the queue. */
+    void qos0Bypassed() {
+        lastQos0Seq = -1;
+    }
+
+    /** One page of the stored messages between two positions, durable or not. */
+    List<Queued> readPage(long fromSeq, long toSeq, int max) {
+        return store.read(session, fromSeq, toSeq, max, PURGE_BYTES);
     }
 
     /** How many messages are done with, ever; for {@link #settled}. */
@@ -253,7 +275,7 @@ public final class Outbox {
     /** Sending can wait for the commit of a drop, or of a withheld message's packet identifier. */
     public boolean needsPromptCommit() {
         return (withholds && (withheld() != null || unsent() > 0))
-                || (sender != null && sender.awaitsDrops());
+                || (sender != null && (sender.awaitsDrops() || sender.holdsQos0()));
     }
 
     boolean isSettled(long done) {
@@ -283,7 +305,7 @@ public final class Outbox {
         store.attached(session, true);
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
-        sender = new OutboxSender(this, ready, Math.min(receiveMaximum, limits.inflightMax()));
+        sender = new OutboxSender(this, ready, receiveMaximum);
         if (droppedSeq > sentSeq || removedUnsent) {
             sender.dropped();
         }
@@ -481,7 +503,7 @@ public final class Outbox {
                 Math.max(
                         droppedSeq,
                         Math.max(sentSeq, sender == null ? headSeq : sender.ready.endSeq()));
-        return from >= endSeq ? List.of() : store.read(session, from, endSeq, max, PURGE_BYTES);
+        return from >= endSeq ? List.of() : readPage(from, endSeq, max);
     }
 
     void removeOldest(Queued oldest, QueueExit exit, Effects effects) {

@@ -27,12 +27,15 @@ public final class OutboxSender {
 
     final ReadAhead ready;
     private final Outbox queue;
-    final int window;
+    private final int receiveMaximum;
+    private final int window;
     private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
     private long inflightBytes;
     private long inflightBytesMax = Long.MAX_VALUE;
     private @Nullable GrowingWindow growing;
     private @Nullable DropBarrier drops;
+    private @Nullable Qos0Bypass bypass;
+    private @Nullable Qos0Reserve reserve;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
@@ -52,17 +55,19 @@ public final class OutboxSender {
     /** The client has accepted a withheld message in this pass. */
     private boolean restoring;
 
-    OutboxSender(Outbox queue, ReadAhead ready, int window) {
+    OutboxSender(Outbox queue, ReadAhead ready, int receiveMaximum) {
         this.queue = queue;
         this.ready = ready;
-        this.window = window;
+        this.receiveMaximum = receiveMaximum;
+        this.window = Math.min(receiveMaximum, queue.limits().inflightMax());
     }
 
     /** Lets the window grow up to the connection's ceiling, within this node's limits. */
     public void allowWindow(int ceiling) {
         if (growing == null) {
-            int most = GrowingWindow.ceiling(queue.limits(), ceiling, 0);
-            growing = new GrowingWindow(queue, Math.min(window, most), most);
+            int most = Math.min(ceiling, GrowingWindow.ceiling(queue.limits(), receiveMaximum, 0));
+            int least = Math.min(most, queue.limits().leastWindow(receiveMaximum));
+            growing = new GrowingWindow(queue, least, most);
         }
     }
 
@@ -74,6 +79,10 @@ public final class OutboxSender {
     /** Null until {@link #allowWindow}. */
     public @Nullable GrowingWindow growing() {
         return growing;
+    }
+
+    int leastWindow() {
+        return growing == null ? window : growing.least();
     }
 
     int inflight() {
@@ -109,6 +118,37 @@ public final class OutboxSender {
         }
         return inflight.size() < window
                 && queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1);
+    }
+
+    /** QoS 0 takes no place in the window, but counts towards the bound on what was sent. */
+    private boolean maySendQos0() {
+        return !holdsQos0()
+                && (hasWindow() || queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1));
+    }
+
+    /** A QoS 0 message was queued, and none is waiting before this position. */
+    void queuedQos0(long firstSeq) {
+        if (bypass == null) {
+            bypass = new Qos0Bypass(queue, ready);
+        }
+        bypass.skipTo(firstSeq);
+    }
+
+    boolean holdsQos0() {
+        return bypass != null && bypass.isHolding();
+    }
+
+    /** Takes a new QoS 0 message if it only has to follow others that have left the queue. */
+    public boolean followQos0(Publish packet) {
+        return bypass != null && bypass.follow(packet);
+    }
+
+    /** Whether a QoS 0 message may be sent although the connection is congested. */
+    public boolean takeReserve(Message message) {
+        if (reserve == null) {
+            reserve = new Qos0Reserve();
+        }
+        return reserve.take(message, inflight.size());
     }
 
     /** The connection's last PUBRECs may not be durable yet. */
@@ -166,13 +206,30 @@ public final class OutboxSender {
      * [MQTT3-4.6.0-6]. Nothing is sent again while the connection lasts.
      */
     void sendQueued(long committedSeq, long nowMillis, Effects effects) {
-        adaptWindow(nowMillis);
+        if (growing != null) {
+            growing.adapt(nowMillis);
+        }
+        if (reserve != null && !effects.congested()) {
+            reserve = null;
+        }
+        if (bypass != null) {
+            bypass.release(effects);
+        }
         if (drops != null && !drops.release(effects)) {
             return;
         }
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
-        while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
+        while (!paused
+                && (hasWindow() || (bypass != null && queue.storesQos0()))
+                && !effects.congested()
+                && readAhead(committedSeq)) {
             Queued next = ready.first();
+            if (!(next.qos().acknowledged() ? hasWindow() : maySendQos0())) {
+                if (bypass != null && next.qos().acknowledged() && inflight.size() >= window) {
+                    bypass.takePage(nowMillis, effects);
+                }
+                return;
+            }
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
             if (packetId == 0
                     || (drops != null && drops.isFull())
@@ -182,13 +239,6 @@ public final class OutboxSender {
             }
             ready.removeFirst();
             send(next, packetId, nowMillis, effects);
-        }
-        adaptWindow(nowMillis);
-    }
-
-    private void adaptWindow(long nowMillis) {
-        if (growing != null) {
-            growing.adapt(inflight.size(), nowMillis);
         }
     }
 
@@ -316,7 +366,7 @@ public final class OutboxSender {
     }
 
     /** DUP says what became of this copy, not of the publisher's [MQTT-3.3.1-3] [MQTT3-3.3.1-3]. */
-    private static Publish publish(Queued queued, Message message, boolean dup, int packetId) {
+    static Publish publish(Queued queued, Message message, boolean dup, int packetId) {
         return new Publish(
                 message,
                 queued.qos(),

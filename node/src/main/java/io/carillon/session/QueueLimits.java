@@ -12,9 +12,10 @@ import java.util.Set;
  * @param bytesMax their bytes
  * @param dropOldest what happens when it is full: true drops the oldest message that wasn't sent
  *     yet, false refuses the new one
- * @param inflightMax the most QoS 1 and 2 messages in flight, whatever a client can take
- * @param fastInflightMax the same for a session whose client acknowledges promptly; not less than
- *     {@code inflightMax}
+ * @param inflightMax the initial window of a client that sends no Receive Maximum
+ * @param fastInflightMax how far that window may grow; not less than {@code inflightMax}
+ * @param requestedInflightMax how much of a Receive Maximum is granted; not less than {@code
+ *     inflightMax}
  * @param classes replace these limits for some users; the first match applies
  */
 public record QueueLimits(
@@ -23,8 +24,21 @@ public record QueueLimits(
         boolean dropOldest,
         int inflightMax,
         int fastInflightMax,
+        int requestedInflightMax,
         List<ClientClass> classes,
         Overflow overflow) {
+    /** Keeps a window far from the packet identifiers of withheld messages. */
+    public static final int REQUESTED_INFLIGHT_MAX = 8_192;
+
+    /** What the standard assumes if CONNECT has no Receive Maximum. */
+    private static final int NOT_REQUESTED = 65_535;
+
+    /**
+     * PINGRESP waits behind everything in flight. A client that suddenly slows to this many
+     * messages a second must still reach it within one keep-alive, or it drops the connection.
+     */
+    private static final int SLOWEST_RATE = 5;
+
     /**
      * What the configuration says about a full queue.
      *
@@ -59,6 +73,7 @@ public record QueueLimits(
                 dropOldest,
                 inflightMax,
                 fastInflightMax,
+                inflightMax,
                 classes,
                 Overflow.DROP);
     }
@@ -85,8 +100,25 @@ public record QueueLimits(
                 dropOldest && !other.slow(),
                 inflightMax,
                 fastInflightMax,
+                requestedInflightMax,
                 classes,
                 other);
+    }
+
+    /** The window that a client has however late it acknowledges. */
+    public int leastWindow(int receiveMaximum) {
+        return receiveMaximum == NOT_REQUESTED
+                ? inflightMax
+                : Math.min(receiveMaximum, requestedInflightMax);
+    }
+
+    /** How far a client's window may grow. A keep-alive of 0 sets no bound. */
+    public int largestWindow(int receiveMaximum, int keepAliveSeconds) {
+        int grown =
+                keepAliveSeconds == 0
+                        ? fastInflightMax
+                        : Math.min(fastInflightMax, keepAliveSeconds * SLOWEST_RATE);
+        return Math.clamp(grown, leastWindow(receiveMaximum), receiveMaximum);
     }
 
     public boolean hasProtectedClass() {

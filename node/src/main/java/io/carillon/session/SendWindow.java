@@ -16,23 +16,30 @@ final class SendWindow {
     private static final int FIRST_PLACES = 16;
     private static final InFlight[] NO_PLACES = {};
 
+    /** A group's messages stay in the heap until they are acknowledged. */
+    private static final long SHARED_BYTES_MAX = 16 << 20;
+
     private final WindowLimit limit;
+
+    /** So many messages fit whatever their size. */
+    private final int guaranteed;
 
     /** None, or a power of two. */
     private InFlight[] places = NO_PLACES;
 
     private int size;
     private long bytes;
+    private long sharedBytes;
     private int lastPacketId;
     private long turns;
 
-    SendWindow(WindowLimit limit) {
+    SendWindow(WindowLimit limit, int guaranteed) {
+        this.guaranteed = guaranteed;
         this.limit = limit;
     }
 
-    /** A message waits to be sent. */
     void adapt(long nowMillis) {
-        limit.adapt(size, nowMillis);
+        limit.adapt(nowMillis);
     }
 
     /**
@@ -40,7 +47,8 @@ final class SendWindow {
      * but PUBLISH asks [MQTT-3.3.4-10] [MQTT-4.9.0-3].
      */
     boolean hasRoom() {
-        return limit.allowsMore(size, bytes);
+        return limit.allowsMore(size, bytes)
+                && (size < guaranteed || sharedBytes < SHARED_BYTES_MAX);
     }
 
     int size() {
@@ -63,6 +71,7 @@ final class SendWindow {
         place.take(lastPacketId, turns++, delivery);
         size++;
         bytes += place.bytes();
+        sharedBytes += place.sharedBytes();
         return lastPacketId;
     }
 
@@ -78,6 +87,7 @@ final class SendWindow {
     /** The exchange is over; the identifier may be used again. */
     void close(InFlight place) {
         bytes -= place.bytes();
+        sharedBytes -= place.sharedBytes();
         place.free();
         size--;
         limit.answered();

@@ -39,7 +39,10 @@ public sealed interface SessionCommand
     /** The client takes no more packets for now, or takes them again. */
     record Flow(boolean congested) implements SessionCommand {}
 
-    /** The client is fast, and its in-flight window may grow to this size. From feature level 3. */
+    /**
+     * The client uses much of its in-flight window, which may grow to this size. From feature level
+     * 3.
+     */
     record Window(int ceiling) implements SessionCommand {}
 
     /**

@@ -58,14 +58,13 @@ public final class TransientSession {
             DropListener drops,
             QueueAccount account) {
         this.outbox = new TransientQueue(limits, drops, account);
+        this.windowSize = limits.leastWindow(receiveMaximum);
         this.window =
                 new SendWindow(
                         new WindowLimit(
-                                Math.min(receiveMaximum, limits.inflightMax()),
-                                Math.min(receiveMaximum, limits.fastInflightMax()),
-                                keepAliveSeconds));
+                                windowSize, limits.largestWindow(receiveMaximum, keepAliveSeconds)),
+                        limits.inflightMax());
         this.drops = drops;
-        this.windowSize = Math.min(receiveMaximum, limits.inflightMax());
     }
 
     // Subscriptions.
@@ -123,6 +122,11 @@ public final class TransientSession {
 
     // Messages to the client.
 
+    /** Call after acknowledgements. */
+    public void adaptWindow(long nowMillis) {
+        window.adapt(nowMillis);
+    }
+
     /** Puts a QoS 1 or 2 message behind those that wait; where there is no room, one is dropped. */
     public void add(Delivery delivery) {
         outbox.add(delivery);
@@ -135,7 +139,6 @@ public final class TransientSession {
      * [MQTT3-4.3.2-1] [MQTT3-4.3.3-1].
      */
     public @Nullable Publish next(long nowMillis) {
-        window.adapt(nowMillis);
         while (window.hasRoom()) {
             Delivery delivery = outbox.poll();
             if (delivery == null) {
@@ -157,7 +160,6 @@ public final class TransientSession {
         if (outbox.size() > 0 || outbox.isFullFor(message.bytes()) || message.expired(nowMillis)) {
             return null;
         }
-        window.adapt(nowMillis);
         return window.hasRoom() ? open(delivery) : null;
     }
 

@@ -262,6 +262,7 @@ final class DefaultsTest {
                 Optional.empty(),
                 Optional.empty(),
                 ListenerAccess.INHERITED,
+                false,
                 false);
     }
 

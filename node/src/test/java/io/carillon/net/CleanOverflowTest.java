@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.loop.NetCount;
 import io.carillon.session.QueueLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,12 +67,11 @@ class CleanOverflowTest {
         TestClient small = reader("small", 1, "a");
         TestClient large = reader("large", 1, "b");
         write("a", 2);
-        while (!broker.memory.queuesFull()) {
-            large.expectOpen();
+        while (broker.count(NetCount.SLOW_READERS_DISCONNECTED) == 0) {
+            assertFalse(broker.memory.queuesFull());
             write("b", 1);
         }
         write("a", 1);
-        write("b", 1);
         small.expectOpen();
         assertDisconnected(large);
         assertFalse(broker.memory.queuesFull());

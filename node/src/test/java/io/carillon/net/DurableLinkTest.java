@@ -65,24 +65,28 @@ final class DurableLinkTest {
     }
 
     @Test
-    void aBurstLetsTheWindowGrowWithinTheKeepAliveUnderEachLeader() {
+    void unacknowledgedMessagesLetTheWindowGrowWithinTheKeepAliveUnderEachLeader() {
         limits.queue = new QueueLimits(1_000, 1 << 20, false, 64, 1_024);
         broker = new TestBroker(limits);
-        broker.open()
-                .in(
-                        new Connect(
-                                MqttVersion.V3_1_1,
-                                "c",
-                                false,
-                                30,
-                                null,
-                                null,
-                                null,
-                                ConnectProperties.DEFAULT));
+        TestClient client =
+                broker.open()
+                        .in(
+                                new Connect(
+                                        MqttVersion.V3_1_1,
+                                        "c",
+                                        false,
+                                        30,
+                                        null,
+                                        null,
+                                        null,
+                                        ConnectProperties.DEFAULT));
         for (int id = 1; id <= 128; id++) {
             assertEquals(List.of(), broker.sessions.windows);
             channel().send(List.of(publish("a", "x", QoS.AT_LEAST_ONCE, id)));
-            broker.pass(id <= 64 ? 20 : 1);
+            broker.pass(20);
+            if (id <= 96) {
+                client.send(new Puback(id));
+            }
         }
         assertEquals(List.of(150), broker.sessions.windows);
         channel().leaderChanged();

@@ -74,6 +74,7 @@ final class AccessSummaryTest {
                                         false)),
                         Optional.empty(),
                         ListenerAccess.INHERITED,
+                        false,
                         false);
         AuthConfig auth =
                 new AuthConfig(

@@ -20,26 +20,24 @@ final class WindowLimitTest {
     private int payloadBytes = 10;
 
     @Test
-    void doublesForAFastClientUpToTheLimit() {
-        assertEquals(List.of(64, 128, 256, 512, 1_024, 1_024), rounds(6, 1));
+    void growsForAFastClientUpToTheLimit() {
+        assertEquals(List.of(64, 128, 384, 1_024, 1_024), rounds(5, 1));
     }
 
     @Test
-    void staysForASlowClient() {
-        assertEquals(List.of(64, 64, 64, 64), rounds(4, 150));
+    void staysForASlowHandler() {
+        assertEquals(64, inFlightWhileHandling(300));
     }
 
     @Test
-    void shrinksToWhatAClientThatBecomesSlowAnswersInAPeriod() {
+    void shrinksForAHandlerThatBecomesSlow() {
         rounds(6, 1);
-        assertEquals(List.of(1_024, 256, 64, 64), rounds(4, 400));
+        assertEquals(64, inFlightWhileHandling(1_200));
     }
 
     @Test
-    void beginsSmallAfterAPause() {
-        rounds(6, 1);
-        now += 60_000;
-        assertEquals(List.of(64, 128), rounds(2, 1));
+    void growsForADistantOrBatchingClient() {
+        assertEquals(List.of(64, 128, 256, 512), rounds(4, 10_000));
     }
 
     @Test
@@ -47,7 +45,7 @@ final class WindowLimitTest {
         session = new TransientSession(65_535, 10, LIMITS, (_, _) -> {});
         assertEquals(List.of(64, 64, 64), rounds(3, 1));
         session = new TransientSession(65_535, 60, LIMITS, (_, _) -> {});
-        assertEquals(List.of(64, 128, 256, 300, 300), rounds(5, 1));
+        assertEquals(List.of(64, 128, 300, 300, 300), rounds(5, 1));
         session = new TransientSession(65_535, 65_535, LIMITS, (_, _) -> {});
         assertEquals(1_024, rounds(7, 1).getLast());
     }
@@ -68,20 +66,36 @@ final class WindowLimitTest {
         assertEquals(List.of(64, 64, 64), rounds(3, 1));
     }
 
+    /** The client acknowledges one message every 50 ms. */
+    private int inFlightWhileHandling(int messages) {
+        List<Publish> sent = send();
+        for (int i = 0; i < messages; i++) {
+            now += 50;
+            session.puback(new Puback(sent.removeFirst().packetId()));
+            sent.addAll(send());
+        }
+        return sent.size();
+    }
+
+    private List<Publish> send() {
+        Message message = Message.of(Topic.of("t"), new byte[payloadBytes]);
+        while (session.waiting() < 2_000) {
+            session.add(
+                    new Delivery(message, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null));
+        }
+        session.adaptWindow(now);
+        List<Publish> sent = new ArrayList<>();
+        for (Publish next = session.next(now); next != null; next = session.next(now)) {
+            sent.add(next);
+        }
+        return sent;
+    }
+
     /** How many messages are sent in each round, all of which are answered after so long. */
     private List<Integer> rounds(int count, long millis) {
-        Message message = Message.of(Topic.of("t"), new byte[payloadBytes]);
         List<Integer> sizes = new ArrayList<>();
         for (int round = 0; round < count; round++) {
-            while (session.waiting() < 2_000) {
-                session.add(
-                        new Delivery(
-                                message, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null));
-            }
-            List<Publish> sent = new ArrayList<>();
-            for (Publish next = session.next(now); next != null; next = session.next(now)) {
-                sent.add(next);
-            }
+            List<Publish> sent = send();
             sizes.add(sent.size());
             now += millis;
             sent.forEach(each -> session.puback(new Puback(each.packetId())));

@@ -38,6 +38,7 @@ class DiskBudgetTest {
                     false,
                     4,
                     4,
+                    4,
                     List.of(
                             of("limited", new Overflow(false, false, false)),
                             of("protected", new Overflow(false, true, true)),

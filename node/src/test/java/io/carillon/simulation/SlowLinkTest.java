@@ -4,35 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.mqtt.packet.Connect;
-import io.carillon.mqtt.packet.ConnectProperties;
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
-import io.carillon.mqtt.packet.Pingresp;
-import io.carillon.mqtt.packet.Puback;
-import io.carillon.mqtt.packet.Pubcomp;
-import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.Pubrec;
-import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Subscribe;
-import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
-import io.carillon.simulation.world.SimSocket;
 import io.carillon.simulation.world.World;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,9 +26,11 @@ class SlowLinkTest {
     private static final Map<String, String> IMPATIENT =
             Map.of("mqtt.outbound.maxBytes", "16KiB", "mqtt.outbound.slowReaderTimeout", "3s");
 
+    private static final String PACED = "listeners.tcp.paceByAcknowledgements";
+
     private final World world = new World(1);
     private SimNode node;
-    private Device backend;
+    private ScriptedDevice backend;
     private int devices;
 
     @ParameterizedTest
@@ -60,12 +43,15 @@ class SlowLinkTest {
         "false, 1, 125000, 300, 16000, 250, 10",
         "true, 1, 125000, 300, 500, 7000, 60",
         "false, 1, 125000, 300, 500, 7000, 60",
-        "true, 0, 8000, 300, 1000, 250, 15"
+        "true, 0, 8000, 300, 1000, 250, 15",
+        "false, 1, 2500, 1000, 4000, 80, 60",
+        "true, 2, 8000, 300, 16000, 40, 15"
     })
     void aBacklogFillsTheLinkButDelaysNoPing(
             boolean clean, int qos, int rate, int latency, int bytes, int count, int keepAlive) {
-        start(Map.of());
-        Device device = new Device(clean, keepAlive).subscribe();
+        // The simulated path buffers 64 KiB, which the transport does not show.
+        start(Map.of(PACED, String.valueOf(rate * keepAlive < 80_000)));
+        ScriptedDevice device = device(clean, keepAlive).subscribe();
         device.socket.shape(latency, rate);
         long start = world.now();
         backend.publish(QoS.of(qos), bytes, count);
@@ -86,7 +72,7 @@ class SlowLinkTest {
     @Test
     void aLongUploadCountsForTheKeepAliveUntilItStops() {
         start(Map.of());
-        Device device = new Device(true, 5);
+        ScriptedDevice device = device(true, 5);
         world.pass(3_000);
         device.subscribe();
         device.socket.shape(1_000, 300);
@@ -103,7 +89,7 @@ class SlowLinkTest {
     @Test
     void aLongDownloadCountsAsProgress() {
         start(IMPATIENT);
-        Device device = new Device(true, 5).subscribe();
+        ScriptedDevice device = device(true, 5).subscribe();
         device.socket.shape(300, 8_000);
         backend.publish(QoS.AT_LEAST_ONCE, 300_000, 2);
         world.passUntil(90_000, () -> device.numbers.size() == 2);
@@ -114,7 +100,7 @@ class SlowLinkTest {
     @CsvSource({"0, true", "2, false"})
     void aClientThatStopsReadingIsDisconnected(int keepAlive, boolean impatient) {
         start(impatient ? IMPATIENT : Map.of());
-        Device device = new Device(true, keepAlive).subscribe();
+        ScriptedDevice device = device(true, keepAlive).subscribe();
         device.socket.shape(10, 8_000);
         backend.publish(QoS.AT_LEAST_ONCE, 900_000, 2);
         world.pass(10_000);
@@ -127,7 +113,7 @@ class SlowLinkTest {
     @Test
     void unreadResponsesAreBounded() {
         start(Map.of("mqtt.outbound.maxBytes", "16KiB", "mqtt.maxPacketSize", "1KiB"));
-        Device device = new Device(true, 60);
+        ScriptedDevice device = device(true, 60);
         device.socket.pauseReading(true);
         ByteBuffer pings = ByteBuffer.allocate(1_200_000);
         while (pings.hasRemaining()) {
@@ -140,8 +126,8 @@ class SlowLinkTest {
 
     @Test
     void aClientThatAcknowledgesInBatchesGetsItsWholeWindow() {
-        start(Map.of());
-        Device device = new Device(false, 60).subscribe();
+        start(Map.of(PACED, "true"));
+        ScriptedDevice device = device(false, 60).subscribe();
         device.acknowledges = false;
         backend.publish(QoS.AT_LEAST_ONCE, 300, 70);
         world.pass(5_000);
@@ -150,8 +136,8 @@ class SlowLinkTest {
 
     @Test
     void aSmallMessageDoesNotWaitWhileALargeOneIsProcessed() {
-        start(Map.of());
-        Device device = new Device(true, 60).subscribe();
+        start(Map.of(PACED, "true"));
+        ScriptedDevice device = device(true, 60).subscribe();
         device.acknowledges = false;
         backend.publish(QoS.AT_LEAST_ONCE, 10_000, 1);
         world.pass(100);
@@ -165,8 +151,8 @@ class SlowLinkTest {
 
     @Test
     void aClientThatStopsAcknowledgingCanUnsubscribe() {
-        start(Map.of());
-        Device device = new Device(true, 60).subscribe();
+        start(Map.of(PACED, "true"));
+        ScriptedDevice device = device(true, 60).subscribe();
         device.acknowledges = false;
         backend.publish(QoS.AT_LEAST_ONCE, 10_000, 3);
         world.pass(100);
@@ -180,8 +166,8 @@ class SlowLinkTest {
     @CsvSource({"1, 70, true", "8, 18, true", "1, 100, false"})
     void cleanSessionsBorrowWithinTheNodesBound(int readers, int images, boolean fits) {
         start(Map.of());
-        List<Device> all =
-                Stream.generate(() -> new Device(true, 60).subscribe()).limit(readers).toList();
+        List<ScriptedDevice> all =
+                Stream.generate(() -> device(true, 60).subscribe()).limit(readers).toList();
         all.forEach(device -> device.socket.pauseReading(true));
         backend.publish(QoS.AT_LEAST_ONCE, 200_000, images);
         world.pass(2_000);
@@ -193,10 +179,45 @@ class SlowLinkTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 80", "6, 18"})
+    void stalledSubscribersGiveWayToOneThatReads(int count, int images) {
+        start(Map.of());
+        for (int i = 0; i < count; i++) {
+            device(true, 0).subscribe("stalled/" + i).socket.pauseReading(true);
+            for (int image = 0; image < images; image++) {
+                backend.publish("stalled/" + i, QoS.AT_LEAST_ONCE, false, 200_000, image);
+            }
+        }
+        world.pass(3_000);
+        ScriptedDevice reader = device(true, 60).subscribe();
+        reader.socket.shape(1, 1_000_000);
+        backend.publish(QoS.AT_LEAST_ONCE, 200_000, 70);
+        world.pass(20_000);
+        reader.assertReceived(70);
+    }
+
+    @Test
+    void aSmallBacklogOutlivesTheLargeOneThatFillsTheMemory() {
+        start(Map.of());
+        ScriptedDevice collector = device(true, 60).subscribe("meters");
+        collector.acknowledges = false;
+        for (int i = 0; i < 200; i++) {
+            backend.publish("meters", QoS.AT_LEAST_ONCE, false, 1_000, i);
+        }
+        world.pass(3_000);
+        ScriptedDevice overwhelmed = device(true, 60).subscribe();
+        overwhelmed.socket.shape(1, 100_000);
+        backend.publish(QoS.AT_LEAST_ONCE, 200_000, 100);
+        world.pass(3_000);
+        assertFalse(overwhelmed.socket.isOpenAtServer());
+        assertTrue(collector.socket.isOpenAtServer());
+    }
+
     @Test
     void aCleanSessionReceivesAMessageAboveItsQueueLimit() {
         start(Map.of("mqtt.queue.maxBytes", "1KiB"));
-        Device device = new Device(true, 60).subscribe();
+        ScriptedDevice device = device(true, 60).subscribe();
         backend.publish(QoS.AT_LEAST_ONCE, 200_000, 1);
         world.pass(1_000);
         device.assertReceived(1);
@@ -208,80 +229,10 @@ class SlowLinkTest {
         node.heapBytes(64 << 20);
         node.start();
         assertTrue(world.passUntil(10_000, node::isReady));
-        backend = new Device(true, 0);
+        backend = device(true, 0);
     }
 
-    private final class Device implements SimSocket.Listener {
-        final SimSocket socket = node.connect(this);
-        final ClientCodec codec = new ClientCodec(MqttVersion.V3_1_1, world.clock());
-        final List<Integer> numbers = new ArrayList<>();
-        boolean acknowledges = true;
-        boolean unsubscribed;
-        int pings;
-
-        Device(boolean clean, int keepAlive) {
-            send(
-                    new Connect(
-                            MqttVersion.V3_1_1,
-                            "d" + devices++,
-                            clean,
-                            keepAlive,
-                            null,
-                            null,
-                            null,
-                            ConnectProperties.DEFAULT));
-            world.pass(100);
-        }
-
-        Device subscribe() {
-            send(Subscribe.of(1, "t", SubscriptionOptions.of(QoS.EXACTLY_ONCE)));
-            world.pass(100);
-            return this;
-        }
-
-        void publish(QoS qos, int bytes, int count) {
-            for (int i = 0; i < count; i++) {
-                Message message =
-                        Message.of(Topic.of("t"), ByteBuffer.allocate(bytes).putInt(i).array());
-                send(new Publish(message, qos, false, false, qos.acknowledged() ? i + 1 : 0));
-            }
-        }
-
-        void send(Packet packet) {
-            socket.send(codec.encode(packet));
-        }
-
-        void assertReceived(int count) {
-            assertTrue(socket.isOpenAtServer(), "disconnected");
-            assertEquals(count, numbers.size());
-            assertEquals(IntStream.range(0, count).boxed().toList(), numbers);
-        }
-
-        @Override
-        public void received(byte[] bytes) {
-            codec.decode(bytes, this::handle);
-        }
-
-        private void handle(Packet packet) {
-            switch (packet) {
-                case Publish publish -> {
-                    numbers.add(ByteBuffer.wrap(publish.message().payload()).getInt());
-                    if (acknowledges && publish.qos().acknowledged()) {
-                        send(
-                                publish.qos() == QoS.AT_LEAST_ONCE
-                                        ? new Puback(publish.packetId())
-                                        : new Pubrec(publish.packetId()));
-                    }
-                }
-                case Pubrec pubrec -> send(new Pubrel(pubrec.packetId()));
-                case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
-                case Pingresp _ -> pings++;
-                case Unsuback _ -> unsubscribed = true;
-                default -> {}
-            }
-        }
-
-        @Override
-        public void closed() {}
+    private ScriptedDevice device(boolean clean, int keepAlive) {
+        return new ScriptedDevice(world, node, "d" + devices++, clean, keepAlive, 0);
     }
 }

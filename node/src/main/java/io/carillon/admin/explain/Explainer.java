@@ -196,6 +196,7 @@ public final class Explainer {
         if (connection != null) {
             path.setHasConnection(true);
             connection(asked, connection, steps);
+            unsent(id, connection, steps);
             recent(id, asked.topic(), connection.decisions(), path);
         }
         boolean durable = session != null;
@@ -321,6 +322,22 @@ public final class Explainer {
                     PACKET_SIZE,
                     "the message exceeds the Maximum Packet Size of " + id + ", " + size,
                     "Publish a smaller payload, or raise the client's Maximum Packet Size");
+        }
+    }
+
+    private static void unsent(String id, ConnectionState state, Steps steps) {
+        String waiting =
+                "%,d bytes for %s wait in the broker".formatted(state.unsent().bytes(), id);
+        if (state.unsent().awaitsAcknowledgement()) {
+            steps.changes(
+                    Steps.Check.IN_FLIGHT,
+                    waiting + " until it acknowledges earlier messages",
+                    "If it acknowledges late on a fast link, use a listener without paceByAcknowledgements");
+        } else if (state.unsent().bytes() > 0) {
+            steps.changes(
+                    Steps.Check.CONNECTION,
+                    waiting + " because its socket is full",
+                    "Check the client's load and network");
         }
     }
 

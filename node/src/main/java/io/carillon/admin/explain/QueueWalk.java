@@ -164,7 +164,7 @@ final class QueueWalk {
             steps.changes(
                     IN_FLIGHT,
                     client
-                            + " receives nothing more until it acknowledges one of its "
+                            + " receives no more QoS 1 or 2 messages until it acknowledges one of its "
                             + inFlight
                             + " in-flight messages",
                     "Check why the client does not acknowledge, or raise its Receive Maximum and mqtt.maxInflight");
@@ -175,12 +175,18 @@ final class QueueWalk {
 
     private void connected(boolean waits) {
         if (!session.congested()) {
-            steps.passes(CONNECTION, client + " is connected and keeping up");
+            steps.passes(CONNECTION, client + " is connected");
         } else if (waits) {
             steps.changes(
                     CONNECTION,
                     client + " is a slow consumer: the message is queued",
                     "Check the client's load and network");
+        } else if (session.queue().inflight() > 0) {
+            steps.changes(
+                    CONNECTION,
+                    client
+                            + " is receiving a backlog: QoS 0 messages beyond a small reserve are dropped",
+                    "Check the client's load and network, or use QoS 1");
         } else {
             steps.stops(
                     CONNECTION,

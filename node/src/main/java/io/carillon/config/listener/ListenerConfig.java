@@ -19,7 +19,8 @@ public record ListenerConfig(
         Optional<TlsConfig> tls,
         Optional<ProxyConfig> proxy,
         ListenerAccess access,
-        boolean disconnectOnRejection) {
+        boolean disconnectOnRejection,
+        boolean paceByAcknowledgements) {
     public static final String ANY_PATH = "*";
 
     /** A path at which WebSocket clients can connect. */

@@ -47,6 +47,13 @@ public final class ListenerKeys {
                     "false",
                     "On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho");
 
+    public static final Key<Boolean> PACE_BY_ACKNOWLEDGEMENTS =
+            KEYS.of(
+                    "listeners.*.paceByAcknowledgements",
+                    Types.BOOLEAN,
+                    "false",
+                    "Limit unacknowledged bytes to what a client's link carries; for very slow links behind large buffers. It slows clients that acknowledge late");
+
     public static final Section SECTION =
             Section.of(
                     "listeners",
@@ -86,7 +93,7 @@ public final class ListenerKeys {
         if (key.equals(PATH)) {
             return type.isWebSocket();
         }
-        if (key.equals(DISCONNECT_ON_REJECTION)) {
+        if (key.equals(DISCONNECT_ON_REJECTION) || key.equals(PACE_BY_ACKNOWLEDGEMENTS)) {
             return !type.isDatagram();
         }
         if (type.isDatagram()
@@ -122,6 +129,8 @@ public final class ListenerKeys {
                         ProxyKeys.from(values, name, problems),
                         ListenerAccess.from(values, name, problems),
                         values.find(DISCONNECT_ON_REJECTION, DISCONNECT_ON_REJECTION.path(name))
+                                .orElseThrow(),
+                        values.find(PACE_BY_ACKNOWLEDGEMENTS, PACE_BY_ACKNOWLEDGEMENTS.path(name))
                                 .orElseThrow()));
     }
 

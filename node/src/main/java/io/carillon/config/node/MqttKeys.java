@@ -182,14 +182,14 @@ public final class MqttKeys {
                     "mqtt.maxInflight",
                     Types.integer(1, 65_535),
                     "64",
-                    "Maximum in-flight QoS 1 and 2 messages to a client");
+                    "In-flight QoS 1 and 2 messages to a client; unless this is set, a client that sends a Receive Maximum gets that many");
 
     public static final Key<Integer> MAX_INFLIGHT_FAST =
             KEYS.of(
                     "mqtt.maxInflightFast",
                     Types.integer(1, 65_535),
                     "1024",
-                    "In-flight window for a session while its client acknowledges promptly,"
+                    "How far the in-flight window grows for a client that acknowledges quickly or in batches,"
                             + " capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies");
 
     public static final Key<Integer> TOPIC_ALIAS_MAX =

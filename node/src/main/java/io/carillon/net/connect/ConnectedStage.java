@@ -527,7 +527,8 @@ public final class ConnectedStage implements Stage {
                 broker.access().whyReceive(client.identity(), like.message().topic()),
                 session.state(like.message()),
                 connection.decisions(),
-                connection.gate().recentCause());
+                connection.gate().recentCause(),
+                out.unsent());
     }
 
     @Override

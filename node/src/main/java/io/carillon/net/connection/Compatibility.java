@@ -17,9 +17,10 @@ public record Compatibility(
         boolean dropDeniedWill,
         boolean queuePrefix,
         boolean ignoreSdkSuffix,
-        boolean disconnectOnRejection) {
+        boolean disconnectOnRejection,
+        boolean paceByAcknowledgements) {
     public static final Compatibility NONE =
-            new Compatibility(false, "", false, false, false, false);
+            new Compatibility(false, "", false, false, false, false, false);
 
     /**
      * Whether a temporary rejection closes the client's connection without an acknowledgement, so

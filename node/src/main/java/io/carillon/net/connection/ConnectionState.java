@@ -4,6 +4,7 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
 import io.carillon.backpressure.Cause;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.net.send.Unsent;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.api.SessionState;
 import java.util.List;
@@ -30,4 +31,5 @@ public record ConnectionState(
         AccessDecision receiving,
         @Nullable SessionState session,
         List<DropRecord> decisions,
-        @Nullable Cause backpressure) {}
+        @Nullable Cause backpressure,
+        Unsent unsent) {}

@@ -14,6 +14,7 @@ import io.carillon.net.loop.Latencies;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.TurnWriter;
 import io.carillon.net.send.SendPacer;
+import io.carillon.net.send.Unsent;
 import io.carillon.session.QueueLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -104,7 +105,10 @@ public final class Outbound implements TurnWriter {
     public void pace(ListenerInfo listener, QueueLimits limits, int keepAliveSeconds) {
         paced = listener.usesTcp();
         windowKeepAliveSeconds =
-                limits.fastInflightMax() > limits.inflightMax() ? keepAliveSeconds : 0;
+                listener.compatibility().paceByAcknowledgements()
+                                && limits.fastInflightMax() > limits.inflightMax()
+                        ? keepAliveSeconds
+                        : 0;
     }
 
     /** For a client whose acknowledgements say nothing about its link. */
@@ -113,6 +117,11 @@ public final class Outbound implements TurnWriter {
         if (pacer != null) {
             pacer.removeWindow();
         }
+    }
+
+    /** The messages that count as sent, but still wait in the broker. */
+    public Unsent unsent() {
+        return pacer == null ? Unsent.NONE : pacer.unsent();
     }
 
     /** Sees each packet from the client. */

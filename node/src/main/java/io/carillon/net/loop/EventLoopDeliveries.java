@@ -12,7 +12,6 @@ import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +41,10 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         List<EventLoopDelivery> deliveryLoops = new ArrayList<>();
         List<EventExecutor> loops = new ArrayList<>();
         group.forEach(loops::add);
-        AtomicLong queuedBytes = new AtomicLong();
+        QueuePool pool = new QueuePool();
         for (EventExecutor loop : loops) {
             LoopMemory memory = share.apply(loops.size());
-            memory.queues().pool(queuedBytes, loops.size());
+            memory.queues().pool(pool, loops.size());
             deliveryLoops.add(
                     new EventLoopDelivery(
                             deliveryLoops.size(), (EventLoop) loop, inboxBytesMax, memory));

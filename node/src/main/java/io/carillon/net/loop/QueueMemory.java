@@ -4,7 +4,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.session.QueueAccount;
 import java.util.IdentityHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executor;
 
 /**
  * The heap that the queues of one event loop's clean sessions use. A loop may exceed its share
@@ -21,7 +21,7 @@ public final class QueueMemory implements QueueAccount {
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
     private final long nodeBytesMax;
     private long shareBytes;
-    private AtomicLong nodeBytes = new AtomicLong();
+    private QueuePool pool = new QueuePool();
     private long reportedBytes;
     private long usedBytes;
     private long queuedBytes;
@@ -33,8 +33,8 @@ public final class QueueMemory implements QueueAccount {
     }
 
     /** Joins the other loops of its node, before any is used. */
-    void pool(AtomicLong total, int loops) {
-        nodeBytes = total;
+    void pool(QueuePool ofNode, int loops) {
+        pool = ofNode;
         shareBytes = nodeBytesMax / loops;
     }
 
@@ -63,13 +63,23 @@ public final class QueueMemory implements QueueAccount {
     private void use(int bytes) {
         usedBytes += bytes;
         if (Math.abs(usedBytes - reportedBytes) >= REPORT_BYTES) {
-            nodeBytes.addAndGet(usedBytes - reportedBytes);
+            pool.bytes.addAndGet(usedBytes - reportedBytes);
             reportedBytes = usedBytes;
         }
     }
 
     private long excessBytes() {
-        return nodeBytes.get() + usedBytes - reportedBytes - nodeBytesMax;
+        return pool.bytes.get() + usedBytes - reportedBytes - nodeBytesMax;
+    }
+
+    /** Makes a queue of this loop one that can be disconnected to free memory. */
+    public QueuePool.Borrower borrower(Executor loop, Runnable disconnect) {
+        return pool.new Borrower(this, loop, disconnect);
+    }
+
+    /** Whether the quarter beyond the bound, which covers the time to free memory, is used too. */
+    public boolean isExhausted() {
+        return excessBytes() > nodeBytesMax / 4;
     }
 
     public boolean isFull() {
@@ -81,8 +91,7 @@ public final class QueueMemory implements QueueAccount {
      * share, get a quarter more memory.
      */
     public boolean exceeds(long queueBytes) {
-        long excess = excessBytes();
-        return excess > nodeBytesMax / 4
-                || (excess > 0 && usedBytes > shareBytes && queueBytes * queues >= queuedBytes);
+        return isExhausted()
+                || (isFull() && usedBytes > shareBytes && queueBytes * queues >= queuedBytes);
     }
 }

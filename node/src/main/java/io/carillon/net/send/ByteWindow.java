@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits a client's unacknowledged bytes to what its link carries in a little more than a round
  * trip. Unlike the socket, acknowledgements reveal the link's speed through a buffering proxy too.
- * Each one counts for the oldest message.
+ * But a client that acknowledges late looks the same, so a listener has to opt in. Each
+ * acknowledgement counts for the oldest message.
  */
 final class ByteWindow {
     private static final int INITIAL_BYTES_MIN = 1 << 10;

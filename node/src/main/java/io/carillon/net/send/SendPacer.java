@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a client's messages in a {@link Backlog} while its socket is blocked or its {@link
+ * Holds a client's messages in a {@link Backlog} while its socket is blocked or its optional {@link
  * ByteWindow} is full. Sessions see only a channel that becomes unwritable at the outbound limit.
  *
  * <p>The backlog replaces the kernel's buffer, so it may exceed the limit by that buffer's size.
@@ -176,6 +176,10 @@ public final class SendPacer extends Timeouts.Entry {
     /** What the socket has yet to take. */
     public long heldBytes() {
         return backlog.bytes() + socket.pendingBytes();
+    }
+
+    public Unsent unsent() {
+        return new Unsent(heldBytes(), !backlog.isEmpty() && !socket.isBlocked() && !canDrain());
     }
 
     public long heldResponseBytes() {

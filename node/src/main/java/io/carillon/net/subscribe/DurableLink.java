@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Topic;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 /** The way to a durable session: packets go to its shard, one batch per turn. */
 @OnEventLoop
 public final class DurableLink implements SessionLink, FailoverReplay.ToSession {
+    private static final int LARGE_WINDOW = 64;
+
     private final ClientConnection connection;
     private final SessionOwner owner;
     private final Client client;
@@ -59,8 +62,10 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final int windowCeiling;
     private boolean windowAllowed;
 
-    /** Null if the window is fixed, or already allowed to grow. */
-    private @Nullable BurstDetector bursts;
+    /** With so many packets unanswered, the window may grow. Most devices never need its memory. */
+    private final int growsAt;
+
+    private int unanswered;
 
     private List<Packet> batch = new ArrayList<>();
     private @Nullable List<NotSent.Item> notSent;
@@ -94,8 +99,11 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.unansweredBytesMax = broker.limits().shareBytes(limits);
         int window = Math.min(receiveMaximum, limits.inflightMax());
         this.windowCeiling = GrowingWindow.ceiling(limits, receiveMaximum, keepAliveSeconds);
-        this.bursts =
-                BurstDetector.isUseful(window, windowCeiling) ? new BurstDetector(window) : null;
+        // A large fixed window also gains: more acknowledgements may await their commit.
+        this.growsAt =
+                windowCeiling > window || window >= LARGE_WINDOW
+                        ? Math.min(window, LARGE_WINDOW) / 2
+                        : Integer.MAX_VALUE;
         this.replay =
                 owner.leadersChange() ? new FailoverReplay(this, !sessionPresent, window) : null;
     }
@@ -136,6 +144,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
                 SubscribeFlow.answered(connection, answer);
                 connection.subscribed(answer);
             } else {
+                unanswered += packet instanceof Pubrel ? 1 : 0;
                 connection.write(packet);
                 quota.sent(packet);
             }
@@ -195,9 +204,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         } else if (connection.write(packet)) {
             poison.sent(packet);
             connection.publishSent();
-            if (bursts != null
-                    && packet.qos().acknowledged()
-                    && bursts.completesBurst(connection.deliveryLoop().loop().ticker())
+            if (packet.qos().acknowledged()
+                    && ++unanswered >= growsAt
+                    && !windowAllowed
                     && features.allows(Capability.GROWING_WINDOW)) {
                 allowWindow();
             }
@@ -211,7 +220,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     private void allowWindow() {
-        bursts = null;
+
         windowAllowed = true;
         if (replay != null) {
             replay.allowWindow(windowCeiling);
@@ -296,6 +305,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
 
     @Override
     public void answer(Packet packet) {
+        if (unanswered > 0 && !(packet instanceof Pubrel)) {
+            unanswered--;
+        }
         poison.answered(packet);
         fromClient(packet);
     }

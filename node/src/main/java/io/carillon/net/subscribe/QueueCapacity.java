@@ -23,6 +23,12 @@ record QueueCapacity(TransientSession session, QueueMemory memory, long shareByt
         return isMemoryFull() || session.isFullFor(message.bytes());
     }
 
+    /** A mere shortage of memory is no overflow, because stalled queues are about to free some. */
+    boolean overflowsWith(Message message) {
+        return (session.waiting() > 0 && memory.isExhausted())
+                || session.isFullFor(message.bytes());
+    }
+
     boolean acceptsReplay(Message message) {
         return session.waiting() == 0
                 || (!isFullFor(message) && session.waitingBytes() + message.bytes() <= shareBytes);

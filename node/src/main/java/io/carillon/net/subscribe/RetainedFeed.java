@@ -175,7 +175,7 @@ public final class RetainedFeed {
 
     /** Continues while the session has capacity. Runs for each acknowledgement. */
     void sendNext() {
-        while (session.hasRoom() && (pass != null || !lookups.isEmpty())) {
+        while (session.isWritable() && (pass != null || !lookups.isEmpty())) {
             if (connection.out().takesNoMore()) {
                 pollWhileShortOfMemory();
                 return;
@@ -238,12 +238,13 @@ public final class RetainedFeed {
     }
 
     private boolean deliver(RetainedRow row, Pass current) {
-        if (!session.hasRoomFor(row.message())) {
+        Subscription subscription = current.lookup.subscription();
+        if (row.qos().min(subscription.options().maximumQos()).acknowledged()
+                && !session.hasRoomFor(row.message())) {
             return false;
         }
         current.consumed++;
         if (!lookups.isSuperseded(row.message().topic())) {
-            Subscription subscription = current.lookup.subscription();
             boolean asNew = subscription.filter().equals(current.lookup.filter());
             session.deliverRetained(row.message(), row.qos(), subscription, asNew);
         }

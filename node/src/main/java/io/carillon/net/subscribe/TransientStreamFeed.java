@@ -72,7 +72,7 @@ record TransientStreamFeed(
     /** Nothing may be queued, because a QoS 0 message would overtake it. */
     @Override
     public boolean hasRoom(int bytes) {
-        return subscriber.hasRoom()
+        return subscriber.isWritable()
                 && subscriber.session().waiting() == 0
                 && (!subscriber.session().isWindowFull() || mayQueue(bytes))
                 && !connection.out().takesNoMore();

@@ -14,9 +14,11 @@ import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.loop.LoopSubscriber;
 import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.QueuePool;
 import io.carillon.session.Delivery;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
+import io.carillon.session.Qos0Reserve;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
@@ -51,6 +53,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable RetainedFeed retained;
     private @Nullable JobFeed jobs;
     private @Nullable StreamReaders readers;
+    private @Nullable Qos0Reserve reserve;
+    private QueuePool.@Nullable Borrower borrower;
 
     private boolean jobWentLast;
     private volatile boolean online = true;
@@ -276,11 +280,11 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         DropListener.Cause.NOT_ALLOWED);
                 return DropListener.Cause.NOT_ALLOWED;
             }
-            if (!session.limits().overflow().dropConfigured() && capacity().isFullFor(message)) {
+            if (!dropsWhenFull() && capacity().overflowsWith(message)) {
                 overflow(message, qos, share);
                 return null;
             }
-            if (capacity().isMemoryFull()) {
+            if (dropsWhenFull() && capacity().isMemoryFull()) {
                 dropped(message, qos, DropListener.Cause.QUEUE_FULL);
                 return DropListener.Cause.QUEUE_FULL;
             }
@@ -305,13 +309,23 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return obstacle;
     }
 
-    /** Disconnects the client, which would not notice a gap otherwise. */
+    private boolean dropsWhenFull() {
+        return session.limits().overflow().dropConfigured();
+    }
+
+    /** The client would not notice a gap otherwise. */
+    private void disconnectAsSlow() {
+        if (!connection.isClosed()) {
+            connection.count(NetCount.SLOW_READERS_DISCONNECTED);
+            connection.close(
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "slow consumer: its queue in memory is full with %d messages; use a persistent session"
+                            .formatted(session.waiting()));
+        }
+    }
+
     private void overflow(Message message, QoS qos, @Nullable Share share) {
-        connection.count(NetCount.SLOW_READERS_DISCONNECTED);
-        connection.close(
-                ReasonCode.QUOTA_EXCEEDED,
-                "slow consumer: its queue in memory is full with %d messages; use a persistent session"
-                        .formatted(session.waiting()));
+        disconnectAsSlow();
         if (share != null && broker.topics().hasMembers(share.filter())) {
             groups.reassign(message, share);
         } else {
@@ -325,13 +339,21 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         if (!mayGet(message.topic())) {
             return DropListener.Cause.NOT_ALLOWED;
         }
-        if (connection.out().takesNoMore()) {
+        if (connection.out().takesNoMore() && !takeReserve(message)) {
             return DropListener.Cause.SLOW_READER;
         }
         if (message.expiresAtMillis() != Message.NEVER && message.expired(nowMillis())) {
             return DropListener.Cause.EXPIRED;
         }
         return transmit(new Publish(message, qos, retain, false, 0, identifiers, 0));
+    }
+
+    private boolean takeReserve(Message message) {
+        if (reserve == null) {
+            reserve = new Qos0Reserve();
+        }
+        return !connection.deliveryLoop().memory().tight()
+                && reserve.take(message, session.inFlight());
     }
 
     /** Writes a packet, or returns why it is dropped. */
@@ -377,9 +399,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         : DropListener.Cause.NOT_ALLOWED;
         if (drop == null) {
             connection.publishSent();
-            if (readers != null) {
-                session.forgetMessage(packet.packetId());
-            }
+            session.forgetMessage(packet.packetId());
         } else {
             session.unsendable(packet.packetId(), drop);
         }
@@ -409,6 +429,17 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
         accountedInFlight = inFlight;
         groups.updateStalled();
+        if (borrower == null && session.waiting() > 0 && !dropsWhenFull()) {
+            borrower =
+                    connection
+                            .deliveryLoop()
+                            .memory()
+                            .queues()
+                            .borrower(connection.deliveryLoop()::post, this::disconnectAsSlow);
+        }
+        if (borrower != null) {
+            borrower.update(session.waitingBytes(), nowMillis());
+        }
     }
 
     /** How the session stands, and what that message would meet. */
@@ -427,16 +458,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 null);
     }
 
-    /** True if the client is about to have what it was sent before. */
-    boolean hasRoom() {
-        return online
-                && !connection.out().congested()
-                && session.waiting() < RetainedFeed.WAITING_MAX;
+    boolean isWritable() {
+        return online && !connection.out().congested();
     }
 
     /** False if queueing the message would drop it or another one, and waiting would avoid that. */
     boolean hasRoomFor(Message message) {
-        return capacity().acceptsReplay(message);
+        return session.waiting() < RetainedFeed.WAITING_MAX && capacity().acceptsReplay(message);
     }
 
     boolean subscribed(String filter) {
@@ -449,6 +477,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     /** The client has acknowledged, or takes packets again. */
     void sendQueued() {
+        session.adaptWindow(nowMillis());
+        if (reserve != null && !connection.out().congested()) {
+            reserve = null;
+        }
         sendWaiting();
         if (retained != null) {
             retained.sendNext();

@@ -13,6 +13,7 @@ import io.carillon.record.Queued;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.session.OutboxSender;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
@@ -381,11 +382,10 @@ final class Placement {
         DurableSession session = subscriber.session();
         QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8]
         boolean retain = publication.retain() && target.retainAsPublished(); // [MQTT-3.3.1-12]
-        ClientEffects effects = new ClientEffects(shard, client);
         if (!qos.acknowledged()) {
-            if (subscriber.online() && !session.outbox().holdsQos0()) {
-                if (!effects.congested()) {
-                    effects.send(
+            if (subscriber.online()
+                    && sendAtQos0(
+                            publication,
                             new Publish(
                                     publication.message(),
                                     qos,
@@ -393,14 +393,8 @@ final class Placement {
                                     false,
                                     0,
                                     target.identifiers(),
-                                    0));
-                    effects.flush();
-                    seen(publication, client);
-                } else {
-                    shard.metrics().droppedSlowReader.increment();
-                    drop(client, publication, qos, DropRecord.Reason.SLOW_READER);
-                    missed(publication, client, session);
-                }
+                                    0),
+                            subscriber)) {
                 return true;
             }
             // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
@@ -432,6 +426,33 @@ final class Placement {
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
 
+        seen(publication, client);
+        return true;
+    }
+
+    /** Sends or drops the packet; false if it has to be queued behind other QoS 0 messages. */
+    private boolean sendAtQos0(
+            Publication publication, Publish packet, DurableSubscriber subscriber) {
+        Client client = subscriber.client();
+        Outbox outbox = subscriber.session().outbox();
+        OutboxSender sender = outbox.sender();
+        ClientEffects effects = new ClientEffects(shard, client);
+        if (outbox.holdsQos0()) {
+            if (sender == null || !sender.followQos0(packet)) {
+                return false;
+            }
+        } else if (!effects.congested()
+                || (sender != null
+                        && client.listening() != null
+                        && sender.takeReserve(packet.message()))) {
+            effects.send(packet);
+            effects.flush();
+        } else {
+            shard.metrics().droppedSlowReader.increment();
+            drop(client, publication, packet.qos(), DropRecord.Reason.SLOW_READER);
+            missed(publication, client, subscriber.session());
+            return true;
+        }
         seen(publication, client);
         return true;
     }

@@ -173,8 +173,10 @@ final class SessionQueue {
     /** A chunk is being read. */
     void reads(long first, ChunkHead chunk) {
         if (attached && !chunks.containsKey(first)) {
-            long end = first + chunk.count();
-            chunks.put(first, new Open(end, chunk.block(), left(first, end)));
+            learn(first, chunk);
+            if (chunks.size() > 2 * CHUNKS_MAX) {
+                chunks.pollLastEntry(); // a scan is far ahead of the client
+            }
         }
     }
 

@@ -22,6 +22,7 @@ public final class RemoteDevice implements Workload {
     private final Client backend;
     private final QoS qos;
     private final boolean uploads;
+    private final boolean paced;
     private @Nullable Connection narrowed;
     private long narrowedAt;
 
@@ -30,6 +31,8 @@ public final class RemoteDevice implements Workload {
         qos = Workload.drawQos(run.plan, "remote");
         // A configured window has no limit in bytes.
         uploads = run.plan.chance("remote uploads", 40) || run.settings.has("mqtt.maxInflight");
+        // The simulated path buffers a whole download, so only acknowledgements show its speed.
+        paced = run.settings.draw("listeners.tcp.paceByAcknowledgements", true, false, false);
         device = clients.observer("remote").subscribe("remote/down", qos);
         device.options.keepAliveSeconds = KEEP_ALIVE_MILLIS / 1_000;
         if (run.plan.chance("remote is clean", 50)) {
@@ -74,7 +77,7 @@ public final class RemoteDevice implements Workload {
         }
         if (narrowed.end != null) {
             findings.report(Check.SLOW_LINK, narrowed, "made progress, but ended:", narrowed.end);
-        } else if (!uploads && narrowed.slowestPingMillis > KEEP_ALIVE_MILLIS) {
+        } else if (paced && !uploads && narrowed.slowestPingMillis > KEEP_ALIVE_MILLIS) {
             findings.report(
                     Check.SLOW_LINK,
                     narrowed,
