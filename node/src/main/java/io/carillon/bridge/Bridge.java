@@ -140,7 +140,7 @@ final class Bridge implements Link.User {
     private void look() {
         if (!looking) {
             looking = true;
-            onLoop(
+            setup.onLoop(
                     setup.home().leads(setup.sessionId()),
                     (led, _) -> {
                         looking = false;
@@ -195,44 +195,36 @@ final class Bridge implements Link.User {
             return;
         }
         int current = ++attempt;
-        onLoop(
+        setup.onLoop(
                 setup.home().filters(setup.sessionId()),
                 (found, failure) -> {
-                    if (current != attempt) {
-                        return;
-                    }
                     if (found == null) {
-                        lost("cannot read its session: " + failure);
-                        return;
-                    }
-                    if (!found.isEmpty() && found.equals(setup.out().filters())) {
-                        out.retained().inherited();
-                        in.retained().inherited();
-                        enrolled = true;
-                        approach();
-                    } else {
+                        enrolled(current, "cannot read its session: " + failure);
+                    } else if (current == attempt) {
                         subscribe(found, current);
                     }
                 });
     }
 
     private void subscribe(Set<String> found, int current) {
+        if (!found.isEmpty() && found.equals(setup.out().filters())) {
+            out.retained().inherited();
+            in.retained().inherited();
+            enrolled(current, null);
+            return;
+        }
         List<String> stale = new ArrayList<>(found);
         stale.removeAll(setup.out().filters());
-        BridgeSubscriber.begin(
-                setup,
-                stale,
-                cause -> {
-                    if (current != attempt) {
-                        return;
-                    }
-                    if (cause == null) {
-                        enrolled = true;
-                        approach();
-                    } else {
-                        lost(cause);
-                    }
-                });
+        LocalEnd.open(setup, new BridgeSubscriber(setup, stale, why -> enrolled(current, why)));
+    }
+
+    private void enrolled(int current, @Nullable String failure) {
+        if (current == attempt && failure == null) {
+            enrolled = true;
+            approach();
+        } else if (current == attempt && failure != null) {
+            lost(Loss.ERROR, failure, -1);
+        }
     }
 
     /** Files and names are looked up by a thread of their own: both may block. */
@@ -243,7 +235,7 @@ final class Bridge implements Link.User {
         }
         int current = ++attempt;
         if (!caughtUp.isDone()) {
-            onLoop(
+            setup.onLoop(
                     caughtUp,
                     (_, _) -> {
                         if (current == attempt) {
@@ -267,7 +259,7 @@ final class Bridge implements Link.User {
                                 prepared.completeExceptionally(e);
                             }
                         });
-        onLoop(
+        setup.onLoop(
                 prepared,
                 (connectAttempt, failure) -> {
                     if (connectAttempt != null && current == attempt) {
@@ -311,10 +303,6 @@ final class Bridge implements Link.User {
         }
     }
 
-    private void lost(String cause) {
-        lost(Loss.ERROR, cause, -1);
-    }
-
     @Override
     public void lost(Loss loss, String cause, long retryMillis) {
         attempt++;
@@ -323,24 +311,26 @@ final class Bridge implements Link.User {
         boolean wasConnected = state.isConnected();
         state.apart(tried, cause, setup.clock().millis());
         boolean forwarded = wasConnected && forwarded() > forwardedBefore;
-        if (retryMillis >= 0 || (forwarded && loss == Loss.NETWORK)) {
+        if (retryMillis >= 0 || (forwarded && loss != Loss.ERROR)) {
             // Only the same broker knows what was in flight, or can show that a message is poison.
             nextRemote--;
         }
         if (wasConnected) {
             tell("0");
         }
-        long delayMillis =
-                retryMillis >= 0
-                        ? retryMillis
-                        : wasConnected
-                                ? delay.afterConnection(
-                                        loss, setup.monotonicMillis() - upSinceMillis, forwarded)
-                                : delay.afterAttempt(loss);
+        long delayMillis = retryMillis;
+        if (loss == Loss.NO_WITNESS) {
+            out.window().hold(delay.afterAttempt(loss));
+            delayMillis = LOOK_MILLIS;
+        } else if (retryMillis < 0 && wasConnected) {
+            long upMillis = setup.monotonicMillis() - upSinceMillis;
+            delayMillis = delay.afterConnection(loss, upMillis, history.roundTripMillis, forwarded);
+        } else if (retryMillis < 0) {
+            delayMillis = delay.afterAttempt(loss);
+        }
         if (loggedCauses.size() == LOGGED_CAUSES_MAX || !loggedCauses.add(cause)) {
             LOG.debug("bridge {}: {}; retrying in {} ms", setup.name(), cause, delayMillis);
         } else {
-
             LOG.warn(
                     "bridge {}: {}; retrying in {} ms and until it connects",
                     setup.name(),
@@ -352,18 +342,5 @@ final class Bridge implements Link.User {
 
     private void tell(String payload) {
         setup.home().retain(stateTopic, payload);
-    }
-
-    private interface Answer<T> {
-        /** One of them is null. */
-        void come(@Nullable T value, @Nullable Throwable failure);
-    }
-
-    @AnyThread
-    private <T> void onLoop(CompletableFuture<T> future, Answer<T> answer) {
-        var _ =
-                future.whenComplete(
-                        (value, failure) ->
-                                setup.loop().execute(() -> answer.come(value, failure)));
     }
 }

@@ -111,7 +111,12 @@ final class BridgeDirection implements RetryWindow.Output {
      */
     void begin(Ends connected, boolean fresh) {
         ends = connected;
-        retrying = false;
+        retrying = window.lacksWitness();
+        if (retrying) {
+            later(
+                    0,
+                    () -> connected.report("retrying a message that keeps closing the connection"));
+        }
         window.begin(fresh);
         MqttClient to = connected.to();
         lowered.clear();
@@ -153,6 +158,11 @@ final class BridgeDirection implements RetryWindow.Output {
     @Override
     public boolean hasRoom() {
         return ends().isIncoming() || ends().to().hasRoom();
+    }
+
+    @Override
+    public long nowMillis() {
+        return ends().to().nowMillis();
     }
 
     @Override
@@ -317,8 +327,8 @@ final class BridgeDirection implements RetryWindow.Output {
                 cause);
     }
 
-    boolean blamesBroker() {
-        return window.blamesBroker();
+    RetryWindow window() {
+        return window;
     }
 
     /** The connections have ended, through no fault of a message. */
@@ -345,12 +355,15 @@ final class BridgeDirection implements RetryWindow.Output {
 
     private void deadLetter(Publish packet, String reason, @Nullable Runnable full) {
         recovered();
+        MqttClient from = ends().from();
         Runnable stored =
                 () -> {
                     refused(
                             "a dead letter (see carillonctl bridge dead-letters list " + name + ")",
                             reason);
-                    acknowledge(packet, ReasonCode.SUCCESS);
+                    if (!from.isClosed()) {
+                        acknowledge(packet, ReasonCode.SUCCESS);
+                    }
                 };
         if (!packet.qos().acknowledged() || !ends().deadLetter(packet, reason, stored, full)) {
             drop(packet, reason);

@@ -1,7 +1,9 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.net.listen.channel.UndeliveredBytes;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
@@ -15,6 +17,10 @@ public interface BridgeNetwork {
 
     /** Opens a connection on the loop. The result fails if the address is unreachable. */
     ChannelFuture connect(EventLoop loop, InetSocketAddress address, ChannelHandler handler);
+
+    default long undeliveredBytes(Channel channel) {
+        return UndeliveredBytes.of(channel);
+    }
 
     ByteBufAllocator allocator();
 }

@@ -8,7 +8,6 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -96,15 +95,4 @@ final class BridgeProbe implements MqttClient.User {
     public void lost(MqttClient client, String cause) {
         failure.complete(Optional.of(cause));
     }
-
-    @Override
-    public void unreadable(MqttClient from, Publish standIn, String cause) {
-        lost(from, "expected CONNACK, but received PUBLISH");
-    }
-
-    @Override
-    public void turnEnded(MqttClient client) {}
-
-    @Override
-    public void writabilityChanged(MqttClient client, boolean writable) {}
 }

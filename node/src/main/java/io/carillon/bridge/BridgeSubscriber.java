@@ -4,7 +4,6 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
@@ -26,20 +25,11 @@ final class BridgeSubscriber implements MqttClient.User {
     private final Consumer<@Nullable String> done;
     private int awaited;
 
-    private BridgeSubscriber(Setup setup, List<String> stale, Consumer<@Nullable String> done) {
+    /** Also unsubscribes from stale filters. {@code done} gets null, or why it failed. */
+    BridgeSubscriber(Setup setup, List<String> stale, Consumer<@Nullable String> done) {
         this.setup = setup;
         this.stale = stale;
         this.done = done;
-    }
-
-    /**
-     * Begins.
-     *
-     * @param stale filters of an earlier configuration, to be let go
-     * @param done told once: null, or why it failed
-     */
-    static void begin(Setup setup, List<String> stale, Consumer<@Nullable String> done) {
-        var _ = LocalEnd.open(setup, new BridgeSubscriber(setup, stale, done));
     }
 
     @Override
@@ -87,17 +77,6 @@ final class BridgeSubscriber implements MqttClient.User {
         client.close();
         done.accept(cause);
     }
-
-    @Override
-    public void turnEnded(MqttClient client) {
-        client.flush();
-    }
-
-    @Override
-    public void unreadable(MqttClient from, Publish standIn, String cause) {}
-
-    @Override
-    public void writabilityChanged(MqttClient client, boolean writable) {}
 
     @Override
     public void lost(MqttClient client, String cause) {

@@ -1,5 +1,6 @@
 package io.carillon.bridge;
 
+import io.carillon.net.listen.channel.SlowestLink;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -16,16 +17,19 @@ final class ByteWindow {
     private static final int RECORD_BYTES_MAX = 16 << 10;
     private static final long QUEUEING_MILLIS = 500;
 
+    /** Less the headers of TCP and TLS. */
+    static final double SLOWEST_BYTES_PER_MILLI = 0.8 * SlowestLink.BYTES_PER_SECOND / 1_000;
+
     /** Positions count the bytes of the connection. */
     private record Request(long start, long end, long confirmed, long sentMillis, long limit) {}
 
     /** By packet identifier; pings have negative numbers. */
     private final LinkedHashMap<Long, Request> requests = new LinkedHashMap<>();
 
-    private LinkRate rate = new LinkRate();
     private long limit = INITIAL_BYTES;
     private long written;
     private long requested;
+    private long delivered;
     private long confirmed;
     private long pings;
     private long pingResponses;
@@ -37,8 +41,7 @@ final class ByteWindow {
     }
 
     /** Continues with what the previous connection has learned. */
-    void startAt(long bytes, LinkRate known) {
-        rate = known;
+    void startAt(long bytes) {
         limit = bytes;
     }
 
@@ -77,7 +80,7 @@ final class ByteWindow {
         if (oldest != null
                 && oldest.getKey() > 0
                 && nowMillis - oldest.getValue().sentMillis()
-                        < (written - confirmed) / LinkRate.SLOWEST_BYTES_PER_MILLI) {
+                        < (written - confirmed) / SLOWEST_BYTES_PER_MILLI) {
             requests.remove(-pingResponses);
         } else {
             answered(-pingResponses, nowMillis);
@@ -101,7 +104,6 @@ final class ByteWindow {
         roundTripMillis = minimal ? millis : Math.min(roundTripMillis, millis);
 
         bytesPerMilli = (double) (request.end() - request.confirmed()) / millis;
-        rate.delivered(request.end() - request.confirmed(), millis);
         long targetMillis = roundTripMillis * 3 / 2 + QUEUEING_MILLIS;
         long target = (long) (bytesPerMilli * targetMillis);
         if (millis <= targetMillis) {
@@ -119,22 +121,19 @@ final class ByteWindow {
         return Math.clamp((long) (1_000 * bytesPerMilli), RECORD_BYTES_MIN, RECORD_BYTES_MAX);
     }
 
-    /**
-     * How long a working link may need to deliver the oldest request.
-     *
-     * @param recordBytes how many more bytes the receiver may need before it can decrypt it
-     */
-    long transferMillis(int recordBytes, long connectMillis) {
-        return rate.millisFor(awaitedBytes(recordBytes), Math.min(connectMillis, roundTripMillis));
+    long unconfirmedBytes() {
+        return written - confirmed;
     }
 
-    void timedOut(int recordBytes, long silentMillis) {
-        rate.timedOut(awaitedBytes(recordBytes), silentMillis);
+    /** The bytes that the receiver needs before its next response is due. */
+    long awaitedBytes() {
+        return requests.isEmpty() ? 0 : requests.firstEntry().getValue().end() - confirmed;
     }
 
-    private long awaitedBytes(int recordBytes) {
-        Map.Entry<Long, Request> oldest = requests.firstEntry();
-        long end = oldest == null ? confirmed : oldest.getValue().end() + recordBytes;
-        return Math.min(end, written) - confirmed;
+    /** Whether more awaited bytes have arrived. A hung broker's TCP takes later ones too. */
+    boolean pollProgress(long undeliveredBytes) {
+        long before = Math.max(delivered, confirmed);
+        delivered = Math.min(written - undeliveredBytes, confirmed + awaitedBytes());
+        return delivered > before;
     }
 }

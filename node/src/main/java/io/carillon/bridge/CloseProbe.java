@@ -22,6 +22,8 @@ final class CloseProbe {
     /** By chance, a control passes and the attempts after it fail at most one time in ten. */
     private static final int CONTROLS = 5;
 
+    private static final int SIZE_LIMIT_MIN = 16 << 10;
+    private static final int HITS_IN_SERIES = 3;
     private static final long SLACK_MILLIS = 200;
     private static final long REACTION_MILLIS_MAX = 10_000;
     private static final double COINCIDENCE_MAX = 1e-4;
@@ -68,7 +70,8 @@ final class CloseProbe {
     private boolean split;
 
     // Of all connections.
-    private int ordinaryLeft = ORDINARY_ATTEMPTS;
+    private final boolean inSeries;
+    private int ordinaryLeft;
     private int probes;
     private long reactionMillis;
     private long bodyMillis;
@@ -79,11 +82,18 @@ final class CloseProbe {
     /** Consecutive controls that passed while the message did not. */
     private int controls;
 
+    private boolean passedHeader;
     private boolean controlDue;
     private int packetBytes;
     private int misses;
     private int idleWindows;
     private int idleCloses;
+
+    /** In a series, the broker has just been shown to close the connection on another message. */
+    CloseProbe(boolean inSeries) {
+        this.inSeries = inSeries;
+        ordinaryLeft = inSeries ? 1 : ORDINARY_ATTEMPTS;
+    }
 
     /** A probe begins with a pause of its own, and a link that passes controls needs none. */
     boolean needsNoBackoff() {
@@ -130,6 +140,7 @@ final class CloseProbe {
                 windowMillis,
                 () -> {
                     stage = Stage.BODY;
+                    passedHeader = true;
                     wire.release(bytes - HEADER_BYTES - 1);
                     timer.later(bodyMillis + windowMillis, () -> complete(wire));
                 });
@@ -202,7 +213,13 @@ final class CloseProbe {
         double closesPerWindow = (idleCloses + 1.0) / Math.max(1, idleWindows);
         double chances = (misses + 1.0) * (misses + 1.0);
         return controls >= CONTROLS
+                || (inSeries && hits >= HITS_IN_SERIES && !sawNetworkFail())
                 || (hits > 0 && StrictMath.pow(closesPerWindow, hits) * chances < COINCIDENCE_MAX);
+    }
+
+    /** This needs no witness: a broker that is only full would read the whole packet first. */
+    boolean blamesSize() {
+        return blamesBroker() && !passedHeader && packetBytes >= SIZE_LIMIT_MIN;
     }
 
     boolean sawNetworkFail() {

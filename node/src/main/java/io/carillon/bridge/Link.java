@@ -1,7 +1,6 @@
 package io.carillon.bridge;
 
 import io.carillon.config.bridge.BridgeConfig;
-import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
@@ -21,7 +20,6 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -65,13 +63,11 @@ final class Link implements MqttClient.User {
     private final User user;
     private final LinkHistory history;
     private final MqttClient remote;
-    private final Future<?> late;
-    private final List<Future<?>> postponed = new ArrayList<>();
+    private final List<Future<?>> timers = new ArrayList<>();
     private @Nullable MqttClient local;
     private @Nullable RemoteSubscriber subscribing;
     private boolean remoteAsked;
     private boolean remoteAnswered;
-    private int openPeriods;
     private long askedMillis;
     private boolean up;
     private boolean closed;
@@ -89,23 +85,22 @@ final class Link implements MqttClient.User {
         this.in = in;
         this.history = history;
         this.user = user;
-        this.late =
-                setup.loop()
-                        .scheduleWithFixedDelay(
-                                this::late, OPEN_SECONDS_MAX, OPEN_SECONDS_MAX, TimeUnit.SECONDS);
         this.remote = RemoteEnd.client(setup, this);
-        remote.window().startAt(history.windowBytes, history.rate);
+        remote.window().startAt(history.windowBytes);
     }
 
     /** Begins to connect. Once. */
     void open() {
+        later(1_000L * OPEN_SECONDS_MAX, () -> checkOpen(1));
         RemoteEnd.open(setup, attempt, remote, cause -> lost(remote, cause));
     }
 
-    private void late() {
-        String cause = "no response within " + OPEN_SECONDS_MAX + " s";
-        if (!remote.pollHeard() || ++openPeriods == OPEN_PERIODS_MAX) {
-            (local == null ? remote : local).timeOut(cause);
+    private void checkOpen(int periods) {
+        if (!up && remote.pollHeard() && periods < OPEN_PERIODS_MAX) {
+            later(1_000L * OPEN_SECONDS_MAX, () -> checkOpen(periods + 1));
+        } else if (!up) {
+            (local == null ? remote : local)
+                    .timeOut("no response within " + OPEN_SECONDS_MAX + " s");
         }
     }
 
@@ -207,7 +202,6 @@ final class Link implements MqttClient.User {
 
     private void begin(MqttClient here, boolean localPresent) {
         up = true;
-        late.cancel(false);
         out.begin(new Ends(here, remote), !localPresent);
         in.begin(new Ends(remote, here), history.newRemoteSession);
         history.newRemoteSession = false;
@@ -219,7 +213,9 @@ final class Link implements MqttClient.User {
         remote.keepAlive(
                 serverKeepAlive == null
                         ? setup.config().remote().keepAliveSeconds()
-                        : serverKeepAlive);
+                        : serverKeepAlive,
+                history.stalls,
+                setup.network()::undeliveredBytes);
         user.up(attempt.remote().toString());
         remote.resume();
     }
@@ -227,15 +223,24 @@ final class Link implements MqttClient.User {
     private void subscribe(RetainedSync retained, Runnable subscribe) {
         subscribe.run();
         if (retained.postponedMillis() > 0) {
-            Runnable again =
+            later(
+                    retained.postponedMillis(),
                     () -> {
                         retained.resume();
                         subscribe.run();
-                        turnEnded(remote);
-                    };
-            postponed.add(
-                    setup.loop()
-                            .schedule(again, retained.postponedMillis(), TimeUnit.MILLISECONDS));
+                    });
+        }
+    }
+
+    private void later(long millis, Runnable task) {
+        Runnable turn =
+                () -> {
+                    task.run();
+                    turnEnded(remote);
+                };
+        timers.removeIf(Future::isDone);
+        if (!closed) {
+            timers.add(setup.loop().schedule(turn, millis, TimeUnit.MILLISECONDS));
         }
     }
 
@@ -335,15 +340,24 @@ final class Link implements MqttClient.User {
 
     private void ended(MqttClient by, @Nullable ReasonCode reason, String cause) {
         boolean mayBeMessage = up && !closed && !by.hasTimedOut();
+        boolean mayGetMore = out.window().mayGetMore(inflightMax());
         long retryMillis = mayBeMessage ? direction(other(by)).lost(reason, cause) : -1;
+        if (up && out.window().lacksWitness()) {
+            fail(mayGetMore ? Loss.NO_WITNESS : Loss.ERROR, cause, -1);
+            return;
+        }
         // Some services reject a client by closing the connection after the TLS handshake.
-        boolean rejected = up ? out.blamesBroker() : remote.hasReachedTls() && !remoteAnswered;
+        boolean rejected = remote.hasReachedTls() && !remoteAnswered;
         boolean network =
                 isRemote(by)
                         && (by.hasTimedOut()
                                 || reason == ReasonCode.KEEP_ALIVE_TIMEOUT
                                 || (reason == null && !rejected));
-        fail(network ? Loss.NETWORK : Loss.ERROR, cause, retryMillis);
+        boolean idle = network && mayBeMessage && retryMillis < 0 && !remote.wasBusy();
+        if (isRemote(by) && (idle || reason == ReasonCode.SESSION_TAKEN_OVER)) {
+            cause += "; if this repeats, check that " + key("clientId") + " is unique";
+        }
+        fail(idle ? Loss.CLOSED_IDLE : network ? Loss.NETWORK : Loss.ERROR, cause, retryMillis);
     }
 
     private void fail(String cause) {
@@ -378,8 +392,7 @@ final class Link implements MqttClient.User {
                         : Math.min(remote.window().limit(), 8 * ByteWindow.INITIAL_BYTES);
         out.end();
         in.end();
-        postponed.forEach(each -> each.cancel(false));
-        late.cancel(false);
+        timers.forEach(each -> each.cancel(false));
         remote.close();
         if (local != null) {
             local.close();
@@ -444,39 +457,27 @@ final class Link implements MqttClient.User {
             if (closed) {
                 return true; // a write failed because the link has ended; the message comes again
             }
-            CompletableFuture<Boolean> added =
-                    setup.home().deadLetter(setup.sessionId(), packet, isIncoming(), reason);
-            var _ =
-                    added.whenComplete(
-                            (fits, failure) ->
-                                    later(
-                                            0,
-                                            Boolean.TRUE.equals(fits)
-                                                    ? stored
-                                                    : failure == null && full != null
-                                                            ? full
-                                                            : () -> notStored(failure)));
+            setup.onLoop(
+                    setup.home().deadLetter(setup.sessionId(), packet, isIncoming(), reason),
+                    (fits, failure) -> {
+                        if (failure != null) {
+                            fail("cannot store a dead letter: " + MqttClient.text(failure));
+                        } else if (Boolean.TRUE.equals(fits)) {
+                            stored.run();
+                            from.flush();
+                        } else if (full != null) {
+                            later(0, full);
+                        } else {
+                            fail(
+                                    "its dead-letter queue is full; replay or purge it with carillonctl bridge dead-letters");
+                        }
+                    });
             return true;
         }
 
-        private void notStored(@Nullable Throwable failure) {
-            fail(
-                    failure == null
-                            ? "its dead-letter queue is full; replay or purge it with carillonctl bridge dead-letters"
-                            : "cannot store a dead letter: " + MqttClient.text(failure));
-        }
-
-        @AnyThread
         @Override
         public void later(long millis, Runnable task) {
-            Runnable unlessClosed =
-                    () -> {
-                        if (!closed) {
-                            task.run();
-                            turnEnded(from);
-                        }
-                    };
-            var _ = setup.loop().schedule(unlessClosed, millis, TimeUnit.MILLISECONDS);
+            Link.this.later(millis, task);
         }
 
         @Override

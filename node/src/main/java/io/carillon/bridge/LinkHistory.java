@@ -3,7 +3,7 @@ package io.carillon.bridge;
 /** What a {@link Link} leaves to the next one of its bridge. */
 final class LinkHistory {
     final BridgeBit bridgeBit;
-    final LinkRate rate = new LinkRate();
+    final StallAllowance stalls = new StallAllowance();
 
     // Whether each broker has acknowledged the subscriptions of this configuration.
     boolean subscribedLocally;

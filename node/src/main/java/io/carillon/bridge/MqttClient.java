@@ -20,6 +20,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.net.listen.channel.LingeringClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -32,6 +33,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProbe.Wire {
 
     private static final int BUFFER_BYTES_MAX = 64 << 10;
+    private static final int BUSY_BYTES = 1 << 10;
     private static final Pingreq PINGREQ = new Pingreq();
 
     /** Behind first byte, remaining length (one to four bytes) and "MQTT" with its length. */
@@ -58,13 +61,17 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         void received(MqttClient from, Packet packet);
 
         /** A PUBLISH is too large or malformed; see {@link UnreadablePublish}. */
-        void unreadable(MqttClient from, Publish standIn, String cause);
+        default void unreadable(MqttClient from, Publish standIn, String cause) {
+            received(from, standIn);
+        }
 
         /** All that was read is handled. */
-        void turnEnded(MqttClient client);
+        default void turnEnded(MqttClient client) {
+            client.flush();
+        }
 
         /** Whether it takes more has changed. */
-        void writabilityChanged(MqttClient client, boolean writable);
+        default void writabilityChanged(MqttClient client, boolean writable) {}
 
         /** It has ended, and not by {@link #close}. Once, and nothing follows. */
         void lost(MqttClient client, String cause);
@@ -90,9 +97,13 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     private boolean encrypted;
     private boolean tlsFailed;
     private boolean timedOut;
+    private boolean midPacket;
     private long connectMillis;
     private long roundTripMillis;
-    private int silentIntervals;
+    private StallAllowance stalls = new StallAllowance();
+    private long pingMillis;
+    private int silentSeconds;
+    private int stalledSeconds;
     private boolean heard;
     private boolean closed;
 
@@ -149,6 +160,11 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
 
     boolean isClosed() {
         return closed;
+    }
+
+    /** Whether it ended in the middle of a transfer, in either direction. */
+    boolean wasBusy() {
+        return midPacket || window.unconfirmedBytes() >= BUSY_BYTES;
     }
 
     boolean hasTimedOut() {
@@ -272,31 +288,34 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         }
     }
 
-    /** Pings the server; one that does not answer within the time is lost. */
-    void keepAlive(int seconds) {
+    /** Pings the server, and times out after two intervals without a response or progress. */
+    void keepAlive(int seconds, StallAllowance known, ToLongFunction<Channel> undeliveredBytes) {
+        stalls = known;
         if (context != null && !closed && seconds > 0) {
-            // The server waits half as long again as we said.
-            pings =
-                    context.executor()
-                            .scheduleAtFixedRate(
-                                    () -> ping(seconds), seconds, seconds, TimeUnit.SECONDS);
-            heard = true;
+            Channel channel = context.channel();
+            Runnable tick = () -> tick(seconds, undeliveredBytes.applyAsLong(channel));
+            // Ticks are counted, so that a pause of this process is not the link's silence.
+            pings = channel.eventLoop().scheduleWithFixedDelay(tick, 1, 1, TimeUnit.SECONDS);
+            pingMillis = nowMillis();
         }
     }
 
-    /** A ping waits behind a large message, and no response comes until that has arrived. */
-    private void ping(int seconds) {
-        silentIntervals = heard || paused || withholding ? 0 : silentIntervals + 1;
-        long silentMillis = 1_000L * seconds * silentIntervals;
-        int recordBytes = encrypted ? window.recordBytes() : 0;
-        if (silentMillis > roundTripMillis + window.transferMillis(recordBytes, roundTripMillis)) {
-            window.timedOut(recordBytes, silentMillis);
+    private void tick(int keepAliveSeconds, long undeliveredBytes) {
+        boolean alive = pollHeard() || paused || withholding;
+        silentSeconds = alive ? 1 : silentSeconds + 1;
+        stalledSeconds = window.pollProgress(undeliveredBytes) || alive ? 1 : stalledSeconds + 1;
+        long limit = 2L * keepAliveSeconds + roundTripMillis / 1_000;
+        long slowest = (long) (window.awaitedBytes() / ByteWindow.SLOWEST_BYTES_PER_MILLI / 1_000);
+        if (silentSeconds >= limit + slowest) {
             timeOut("keep-alive timeout");
-            return;
+        } else if (stalledSeconds >= Math.max(limit, stalls.seconds())) {
+            stalls.timedOut(window.awaitedBytes(), stalledSeconds);
+            timeOut("keep-alive timeout: a transfer made no progress for " + stalledSeconds + " s");
+        } else if (nowMillis() - pingMillis >= 1_000L * keepAliveSeconds) {
+            pingMillis = nowMillis();
+            write(PINGREQ);
+            flush();
         }
-        heard = false;
-        write(PINGREQ);
-        flush();
     }
 
     void timeOut(String cause) {
@@ -308,7 +327,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         fail(cause);
     }
 
-    /** Whether any byte has arrived since the last call. Only before {@link #keepAlive}. */
+    /** Whether any byte has arrived since the last call. */
     boolean pollHeard() {
         boolean any = heard;
         heard = false;
@@ -378,6 +397,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
 
     private void end() {
         closed = true;
+        midPacket = unread != null;
         if (pings != null) {
             pings.cancel(false);
         }
@@ -484,6 +504,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
             decoder = newDecoder();
             return skip(in, e);
         }
+        long unconfirmed = window.unconfirmedBytes();
         switch (packet) {
             case Puback ack -> window.answered(ack.packetId(), nowMillis());
             case Pubrec ack -> window.answered(ack.packetId(), nowMillis());
@@ -494,6 +515,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
             }
             case null, default -> {}
         }
+        stalls.confirmed(unconfirmed - window.unconfirmedBytes(), stalledSeconds);
         if (packet != null) {
             user.received(this, packet);
         }

@@ -1,18 +1,16 @@
 package io.carillon.bridge;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.MemoryChannel;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.AbstractChannel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelId;
-import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
-import io.netty.channel.EventLoop;
 import io.netty.channel.local.LocalAddress;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * that pauses makes the writer unwritable, as with a socket.
  */
 @OnEventLoop
-final class Pipe extends AbstractChannel {
-    private static final ChannelMetadata METADATA = new ChannelMetadata(false);
-
+final class Pipe extends MemoryChannel {
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final LocalAddress address;
     private @Nullable Pipe other;
@@ -45,7 +41,7 @@ final class Pipe extends AbstractChannel {
     }
 
     private Pipe(LocalAddress address, ByteBufAllocator allocator) {
-        super(null, new Id(address.id()));
+        super(new Id(address.id()));
         config.setAllocator(allocator);
         this.address = address;
     }
@@ -66,11 +62,7 @@ final class Pipe extends AbstractChannel {
     }
 
     Pipe other() {
-        Pipe end = other;
-        if (end == null) {
-            throw new IllegalStateException("half a connection");
-        }
-        return end;
+        return Objects.requireNonNull(other);
     }
 
     @Override
@@ -126,32 +118,6 @@ final class Pipe extends AbstractChannel {
     }
 
     @Override
-    protected void doDisconnect() {
-        doClose();
-    }
-
-    @Override
-    protected void doBind(SocketAddress local) {
-        throw new UnsupportedOperationException("a pipe has no address of its own");
-    }
-
-    @Override
-    protected AbstractUnsafe newUnsafe() {
-        return new AbstractUnsafe() {
-            @Override
-            public void connect(
-                    SocketAddress remote, SocketAddress local, ChannelPromise connected) {
-                connected.setFailure(new UnsupportedOperationException("a pipe is connected"));
-            }
-        };
-    }
-
-    @Override
-    protected boolean isCompatible(EventLoop loop) {
-        return true;
-    }
-
-    @Override
     protected SocketAddress localAddress0() {
         return address;
     }
@@ -174,10 +140,5 @@ final class Pipe extends AbstractChannel {
     @Override
     public boolean isActive() {
         return open;
-    }
-
-    @Override
-    public ChannelMetadata metadata() {
-        return METADATA;
     }
 }

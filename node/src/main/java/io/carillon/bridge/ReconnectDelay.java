@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
  * configured: a link that returns for only seconds would be gone again before the next attempt.
  */
 final class ReconnectDelay {
+    private static final long TAKEOVER_MILLIS = 500;
     private static final long USEFUL_MILLIS = 2_000;
     private static final long STEADY_MILLIS = 10_000;
     private static final long JITTER_MILLIS = 100;
@@ -32,15 +33,17 @@ final class ReconnectDelay {
         return (loss == Loss.NETWORK ? unreachable : errors).next();
     }
 
-    long afterConnection(Loss loss, long upMillis, boolean forwarded) {
-        boolean useful = upMillis >= USEFUL_MILLIS;
-        if (upMillis > STEADY_MILLIS || (loss == Loss.NETWORK && (useful || forwarded))) {
-            reset();
-        }
-        if (loss == Loss.ERROR) {
+    long afterConnection(Loss loss, long upMillis, long roundTripMillis, boolean forwarded) {
+        // Of two bridges with one client ID, one returns at once and the other backs off.
+        boolean brief = upMillis < TAKEOVER_MILLIS + 4 * roundTripMillis;
+        if (loss == Loss.ERROR ? upMillis <= STEADY_MILLIS : brief && loss == Loss.CLOSED_IDLE) {
             return errors.next();
         }
-        return useful ? random.nextLong(JITTER_MILLIS) : fruitless.next();
+        if (upMillis < USEFUL_MILLIS && !forwarded) {
+            return fruitless.next();
+        }
+        reset();
+        return loss == Loss.ERROR || brief ? errors.next() : random.nextLong(JITTER_MILLIS);
     }
 
     void reset() {

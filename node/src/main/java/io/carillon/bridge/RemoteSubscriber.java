@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Subscribes a bridge at the other broker, to some filters at a time: there are services that take
@@ -18,11 +19,6 @@ final class RemoteSubscriber {
     private final MqttClient client;
     private final RetainHandling retained;
     private int answered;
-
-    /** Told what the broker refuses. */
-    interface Refusals {
-        void refused(String filter, ReasonCode reason);
-    }
 
     private RemoteSubscriber(TopicMappings mappings, MqttClient client, RetainHandling retained) {
         this.mappings = mappings;
@@ -48,11 +44,11 @@ final class RemoteSubscriber {
         return answered == mappings.all().size();
     }
 
-    void answered(Suback suback, Refusals refusals) {
+    void answered(Suback suback, BiConsumer<String, ReasonCode> rejected) {
         List<TopicMappings.Passage> asked = next().all();
         for (int i = 0; i < Math.min(asked.size(), suback.reasons().size()); i++) {
             if (suback.reasons().get(i).isError()) {
-                refusals.refused(asked.get(i).rule().filter(), suback.reasons().get(i));
+                rejected.accept(asked.get(i).rule().filter(), suback.reasons().get(i));
             }
         }
         answered += asked.size();

@@ -21,9 +21,12 @@ final class RetryWindow {
 
     private static final long PAUSE_MILLIS = 250;
     private static final long PAUSE_MILLIS_MAX = 5_000;
+    private static final long SERIES_MILLIS = 60_000;
 
     /** The direction's current connections. */
     interface Output extends CloseProbe.Timer {
+        long nowMillis();
+
         boolean hasRoom();
 
         CloseProbe.Wire wire();
@@ -50,6 +53,11 @@ final class RetryWindow {
     private boolean witnessDue;
     private boolean paused;
     private int rejections;
+    private boolean lacksWitness;
+    private long holdMillis;
+
+    /** Until then, a failure is more likely another poison message than an outage. */
+    private long seriesUntilMillis = Long.MIN_VALUE;
 
     RetryWindow(Output output) {
         this.output = output;
@@ -64,7 +72,10 @@ final class RetryWindow {
         oneAtATime = suspect != null && suspect.keepsFailing();
         witnessDue &= oneAtATime;
         paused = false;
-        if (witnessDue) {
+        lacksWitness = false;
+        if (holdMillis > 0) {
+            pause(holdMillis);
+        } else if (witnessDue) {
             pause(PAUSE_MILLIS / 5); // until the sending broker has repeated its messages
         }
     }
@@ -81,6 +92,10 @@ final class RetryWindow {
         }
         if (pending.isEmpty() && !isSuspect(id)) {
             acquit();
+        }
+        if (holdMillis > 0 && (suspect == null || !(isSuspect(id) || witnesses.hasFailed(id)))) {
+            holdMillis = 0;
+            paused = false;
         }
         boolean copied = bytes < COPIES_BYTES_MAX || pending.size() < 2;
         pending.put(id, copied ? packet : null);
@@ -109,9 +124,18 @@ final class RetryWindow {
         return unsent;
     }
 
-    /** Whether the receiving broker is known to close the connection on the oldest message. */
-    boolean blamesBroker() {
-        return suspect != null && suspect.probe.blamesBroker();
+    /** Whether the last connection ended on a suspect, with no untried message behind it. */
+    boolean lacksWitness() {
+        return lacksWitness;
+    }
+
+    boolean mayGetMore(int inflightMax) {
+        return pending.size() < inflightMax && bytes < COPIES_BYTES_MAX / 4;
+    }
+
+    /** Backs off on the next connection, until a new message comes. The other direction flows. */
+    void hold(long millis) {
+        holdMillis = millis;
     }
 
     void accepted(int id) {
@@ -176,7 +200,8 @@ final class RetryWindow {
         } else if (failure != Failure.TEMPORARY && isWitnessInFlight()) {
             boolean counts = failure != Failure.CLOSED || suspectOldest().closedOnWitness();
             // A run of poison messages must not cost a long backoff each.
-            millis = !counts || witnesses.failed(sent.iterator().next()) ? 4 * PAUSE_MILLIS : -1;
+            lacksWitness = counts && !witnesses.failed(sent.iterator().next());
+            millis = lacksWitness ? -1 : 4 * PAUSE_MILLIS;
         }
         if (suspect != null) {
             suspect.probe.cancel();
@@ -192,17 +217,21 @@ final class RetryWindow {
     private long endedOnOldest(Failure failure, String cause) {
         boolean known = isSuspect(oldest());
         Suspect oldest = suspectOldest();
-        if (failure == Failure.CLOSED && !oldest.closed(output.wire().nowMillis())) {
+        if (failure == Failure.CLOSED && !oldest.closed(output.nowMillis())) {
             return oldest.probe.needsNoBackoff() ? 0 : -1;
         }
-        blame(cause, failure == Failure.FINAL && known && oneAtATime && sent.size() == 1);
-        // A witness follows at once, before a full broker can make room.
-        return witnessDue ? 0 : known && oldest.isUrgent() ? 2 * PAUSE_MILLIS : -1;
+        boolean alone = known && oneAtATime && sent.size() == 1;
+        blame(cause, alone && (failure == Failure.FINAL || oldest.probe.blamesSize()));
+        if (witnessDue || oldest.isPoison()) {
+            return 0; // a witness follows at once, before a full broker can make room
+        }
+        lacksWitness = !oldest.isUrgent();
+        return oldest.keepsFailing() && !lacksWitness ? 2 * PAUSE_MILLIS : -1;
     }
 
     private Suspect suspectOldest() {
         if (suspect == null || !isSuspect(oldest())) {
-            suspect = new Suspect(oldest());
+            suspect = new Suspect(oldest(), output.nowMillis() < seriesUntilMillis);
         }
         return suspect;
     }
@@ -223,6 +252,10 @@ final class RetryWindow {
     private void resume() {
         while (oneAtATime && !paused && sent.isEmpty() && !pending.isEmpty()) {
             if (suspect != null && suspect.isPoison()) {
+                seriesUntilMillis =
+                        suspect.probe.sawNetworkFail()
+                                ? Long.MIN_VALUE
+                                : output.nowMillis() + SERIES_MILLIS;
                 deadLetter(oldest(), suspect.reason());
             } else if (suspect == null && failed.isEmpty() && !pending.containsValue(null)) {
                 oneAtATime = false;
@@ -319,6 +352,7 @@ final class RetryWindow {
                 millis,
                 () -> {
                     paused = false;
+                    holdMillis = 0;
                     resume();
                 });
     }

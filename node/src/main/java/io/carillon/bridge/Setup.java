@@ -4,8 +4,11 @@ import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.netty.channel.EventLoop;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that all connections of a bridge share.
@@ -27,6 +30,13 @@ record Setup(
 
     long monotonicMillis() {
         return TimeUnit.NANOSECONDS.toMillis(loop.ticker().nanoTime());
+    }
+
+    <T> void onLoop(
+            CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> then) {
+        var _ =
+                future.whenComplete(
+                        (value, error) -> loop.execute(() -> then.accept(value, error)));
     }
 
     String name() {

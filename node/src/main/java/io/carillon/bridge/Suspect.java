@@ -16,7 +16,7 @@ final class Suspect {
     private static final int WITNESS_CLOSES = 5;
 
     final int packetId;
-    final CloseProbe probe = new CloseProbe();
+    final CloseProbe probe;
     private int closes;
     private int witnessCloses;
     private int failures;
@@ -24,8 +24,10 @@ final class Suspect {
     private boolean certain;
     private String cause = "";
 
-    Suspect(int packetId) {
+    Suspect(int packetId, boolean inSeries) {
         this.packetId = packetId;
+        probe = new CloseProbe(inSeries);
+        closes = inSeries ? 1 : 0;
     }
 
     void failed(String why, boolean isFinal) {
@@ -74,7 +76,7 @@ final class Suspect {
 
     String reason() {
         return certain
-                ? cause
+                ? cause + (probe.blamesSize() ? " (at its header; it is probably too large)" : "")
                 : cause + " (" + failures + " times, while it accepted another message)";
     }
 }

@@ -54,6 +54,10 @@ final class Witnesses {
         return first;
     }
 
+    boolean hasFailed(int packetId) {
+        return failed.contains(packetId);
+    }
+
     void forget(int packetId) {
         failed.remove(packetId);
     }

@@ -80,8 +80,10 @@ final class End implements MqttClient.User {
     }
 
     void pass(Duration time) {
-        channel.advanceTimeBy(time.toNanos(), TimeUnit.NANOSECONDS);
-        channel.runScheduledPendingTasks();
+        for (long second = 0; second < time.toSeconds(); second++) {
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+            channel.runScheduledPendingTasks();
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.packet.Message;
@@ -16,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class MqttClientTest {
+    private final StallAllowance stalls = new StallAllowance();
+    private long undeliveredBytes;
 
     /** Before 5.0 a server can't be told a limit: what is beyond it costs no connection. */
     @Test
@@ -45,11 +48,71 @@ final class MqttClientTest {
         assertEquals(List.of(new Puback(1)), end.events);
     }
 
+    @Test
+    void aSlowTransferLastsUntilItStopsForTwoKeepAlives() throws MalformedPacket {
+        End end = sending(100_000);
+        for (undeliveredBytes = 100_000; undeliveredBytes > 50_000; undeliveredBytes -= 5_000) {
+            end.pass(Duration.ofSeconds(8));
+        }
+        assertEquals(10, secondsUntilLost(end));
+    }
+
+    @Test
+    void laterMessagesThatOnlyTheBrokersTcpTakesAreNoProgress() throws MalformedPacket {
+        End end = sending(100_000);
+        for (int id = 2; id < 12; id++) {
+            end.client.write(publish(id, 100));
+            end.pass(Duration.ofSeconds(1));
+        }
+        assertTrue(end.client.hasTimedOut());
+    }
+
+    @Test
+    void aSlowLinkBehindABufferingProxyGetsTheTimeThatItNeeds() throws MalformedPacket {
+        assertEquals(10, secondsUntilLost(sending(100_000)));
+        End end = sending(100_000);
+        end.pass(Duration.ofSeconds(30));
+        end.receive(end.encode(new Puback(1)));
+        assertEquals(List.of(new Puback(1)), end.events);
+
+        assertEquals(10, secondsUntilLost(sending(100)));
+        assertEquals(60, secondsUntilLost(sending(100_000)));
+    }
+
+    private End sending(int bytes) throws MalformedPacket {
+        End end = new End(MqttVersion.V5, 100, QoS.EXACTLY_ONCE);
+        end.client.keepAlive(
+                5,
+                stalls,
+                _ ->
+                        undeliveredBytes == 0
+                                ? 0
+                                : undeliveredBytes
+                                        + end.client.window().unconfirmedBytes()
+                                        - bytes);
+        end.client.write(publish(1, bytes));
+        end.client.flush();
+        return end;
+    }
+
+    private static Publish publish(int id, int bytes) {
+        return new Publish(
+                Message.of(Topic.of("a"), new byte[bytes]), QoS.AT_LEAST_ONCE, false, false, id);
+    }
+
+    private static int secondsUntilLost(End end) {
+        int seconds = 0;
+        for (; !end.client.hasTimedOut() && seconds < 1_000; seconds++) {
+            end.pass(Duration.ofSeconds(1));
+        }
+        return seconds;
+    }
+
     /** Who is not listened to can't be heard. */
     @Test
     void silenceIsALossOnlyWhileItListens() throws MalformedPacket {
         End end = new End(MqttVersion.V5, 100, QoS.EXACTLY_ONCE);
-        end.client.keepAlive(10);
+        end.client.keepAlive(10, stalls, _ -> 0);
         end.client.pause();
         end.pass(Duration.ofSeconds(60));
         end.client.resume();

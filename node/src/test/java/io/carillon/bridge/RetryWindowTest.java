@@ -71,6 +71,11 @@ final class RetryWindowTest {
         }
 
         @Override
+        public long nowMillis() {
+            return 0;
+        }
+
+        @Override
         public boolean hasRoom() {
             return true;
         }

@@ -2,16 +2,13 @@ package io.carillon.net.sn;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.net.listen.channel.MemoryChannel;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
-import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import java.net.InetSocketAddress;
@@ -22,7 +19,7 @@ import java.net.SocketAddress;
  * it comes to its owner at once.
  */
 @OnEventLoop
-final class Link extends AbstractChannel {
+final class Link extends MemoryChannel {
     /** The party that speaks MQTT through it. */
     interface Owner {
         /** False while what the broker writes should wait in the link, as in a socket. */
@@ -34,8 +31,6 @@ final class Link extends AbstractChannel {
         /** The link has closed, whoever did it. Called once. */
         void closed(Link link);
     }
-
-    private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
     /** Nothing is ever read by a system call. */
     private static final RecvByteBufAllocator UNUSED = new FixedRecvByteBufAllocator(1);
@@ -110,22 +105,7 @@ final class Link extends AbstractChannel {
     }
 
     @Override
-    protected void doDisconnect() {
-        doClose();
-    }
-
-    @Override
     protected void doBeginRead() {}
-
-    @Override
-    protected void doBind(SocketAddress localAddress) {
-        throw new UnsupportedOperationException("a link has no address of its own");
-    }
-
-    @Override
-    protected boolean isCompatible(EventLoop loop) {
-        return true;
-    }
 
     /**
      * That of the socket; but where it has all addresses of this host, and the client is on it,
@@ -158,21 +138,6 @@ final class Link extends AbstractChannel {
     @Override
     public boolean isActive() {
         return !closed && isRegistered();
-    }
-
-    @Override
-    public ChannelMetadata metadata() {
-        return METADATA;
-    }
-
-    @Override
-    protected AbstractUnsafe newUnsafe() {
-        return new AbstractUnsafe() {
-            @Override
-            public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-                promise.setFailure(new UnsupportedOperationException("a link is connected"));
-            }
-        };
     }
 
     /** The standard one, without an allocator of its own. */

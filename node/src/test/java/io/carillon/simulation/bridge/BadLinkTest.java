@@ -97,16 +97,117 @@ final class BadLinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"75, false", "300, true"})
-    void aLargeMessageDoesNotHideADeadLink(int latency, boolean measured) {
+    @CsvSource({"75, 10", "50, 3000", "300, 200000", "1000, 10"})
+    void aLargeMessageDoesNotHideADeadLink(int latency, int earlierBytes) {
         sites.edge.set("bridges.b.keepAlive", "5s");
         sites.link.shape(latency, 125_000);
         sites.start("3.1.1");
-        List<Published> sent = sites.publish("up/a", 1, 1, measured ? 200_000 : 10);
-        sites.world.pass(15_000);
-        sites.link.blackhole();
-        sent.addAll(sites.publish("up/a", 1, 1, 200_000));
-        sites.awaitAt(sites.backend, measured ? 30 : 15, sent);
+        List<Published> sent = sites.publish("up/a", 1, 1, earlierBytes);
+        for (int outage = 0; outage < 3; outage++) {
+            sites.world.pass(15_000);
+            sites.link.blackhole();
+            sent.addAll(sites.publish("up/a", 1, 1, 900_000));
+            sites.await(13, () -> !sites.bridge().isConnected());
+            sites.awaitAt(sites.backend, 30, sent);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.1.1, up/a, 200000, 40",
+        "3.1.1, up/a, 1000000, 40",
+        "3.1.1, up/2/3/4/5/6/7/8/9, 10, 55",
+        "5, up/2/3/4/5/6/7/8/9, 10, 20"
+    })
+    void aSeriesOfPoisonMessagesDoesNotStopTheOthers(
+            String protocol, String topic, int bytes, int seconds) {
+        startWithLimits(protocol);
+        sites.publish(topic, 1, 10, bytes);
+        sites.awaitAt(sites.backend, seconds, sites.publish("up/b", 1, 20, 100));
+        assertEquals(10, sites.deadLetters());
+    }
+
+    @Test
+    void aPoisonMessageThatWaitsAloneDelaysNoLaterOne() {
+        startWithLimits("3.1.1");
+        sites.publish("up/2/3/4/5/6/7/8/9", 1, 1, 10);
+        sites.world.pass(300_000);
+        assertTrue(sites.link.connections() < 25);
+        sites.awaitAt(sites.device, 3, sites.publish("down/a", 1, 1, 10));
+        sites.awaitAt(sites.backend, 5, sites.publish("up/a", 1, 1, 10));
+    }
+
+    @Test
+    void aBridgeThatNoLaterMessageCanUnblockIsReportedAsDown() {
+        sites.edge.set("bridges.b.maxInflight", "2");
+        startWithLimits("3.1.1");
+        sites.publish("up/2/3/4/5/6/7/8/9", 1, 3, 10);
+        sites.await(
+                300,
+                () ->
+                        !sites.bridge().isConnected()
+                                && sites.world.clock().millis()
+                                                - sites.bridge().standing().sinceMillis()
+                                        > 20_000);
+        assertEquals(0, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLinkThatTurnsBadAfterAPoisonMessageMakesNoFurtherDeadLetter(boolean flaps) {
+        startWithLimits("3.1.1");
+        sites.publish("up/a", 1, 1, 200_000);
+        List<Published> sent = sites.publish("up/a", 1, 1, 10);
+        sites.await(60, () -> sites.deadLetters() == 1);
+        sites.link.shape(50, 8_000);
+        if (flaps) {
+            sites.flap(500, 6_000, 0);
+        } else {
+            sites.link.quota(20_000);
+        }
+        sent.addAll(sites.publish("up/a", 1, 1, 60_000));
+        sent.addAll(sites.publish("up/b", 1, 5, 10));
+        sites.world.pass(120_000);
+        sites.link.shape(1, 0);
+        sites.link.quota(Long.MAX_VALUE);
+        sites.awaitAt(sites.backend, 30, sent);
+        assertEquals(1, sites.deadLetters());
+    }
+
+    private void startWithLimits(String protocol) {
+        sites.central.set("mqtt.maxPacketSize", "64KiB");
+        sites.central.set("mqtt.maxTopicLevels", "8");
+        sites.link.shape(50, 0);
+        sites.start(protocol);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 20", "3.1.1, 20", "3.1.1, 1000"})
+    void twoBridgesWithOneClientIdBackOff(String protocol, int latency) {
+        sites.link.shape(latency, 0);
+        sites.edge.set("bridges.twin.remotes", "127.0.0.1:1883");
+        sites.edge.set("bridges.twin.clientId", "edge");
+        sites.edge.set("bridges.twin.topics", "up/# out 1");
+        sites.edge.set("bridges.twin.protocol", protocol);
+        sites.startBrokers(protocol);
+        for (int second = 0; second < 300; second++) {
+            sites.publish("up/a", 1, 1, 20);
+            sites.world.pass(1_000);
+        }
+        assertTrue(sites.link.connections() < 45, () -> sites.link.connections() + " connections");
+        assertEquals(0, sites.deadLetters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"up/a", "down/a"})
+    void aLinkThatKeepsBreakingUnderABacklogDoesNotBackOff(String topic) {
+        sites.link.shape(20, 50_000);
+        sites.start("3.1.1");
+        sites.flap(1_500, 1_500, 0);
+        sites.awaitAt(
+                topic.startsWith("up/") ? sites.backend : sites.device,
+                90,
+                sites.publish(topic, 1, 200, 5_000));
     }
 
     @ParameterizedTest

@@ -94,6 +94,11 @@ final class SimChannel extends AbstractChannel {
         }
     }
 
+    /** What the socket has taken, and the peer has not read. */
+    long unreadBytes() {
+        return ByteStream.BUFFER_BYTES - out.freeBytes();
+    }
+
     void reset() {
         eventLoop()
                 .execute(

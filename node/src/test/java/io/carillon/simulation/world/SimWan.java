@@ -3,6 +3,7 @@ package io.carillon.simulation.world;
 import io.carillon.bridge.BridgeNetwork;
 import io.carillon.testing.HeapAllocator;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.DefaultChannelPromise;
@@ -73,6 +74,12 @@ public final class SimWan {
             public ChannelFuture connect(
                     EventLoop loop, InetSocketAddress address, ChannelHandler handler) {
                 return new Connection().open(node, loop, handler);
+            }
+
+            @Override
+            public long undeliveredBytes(Channel channel) {
+                return BridgeNetwork.super.undeliveredBytes(channel)
+                        + ((SimChannel) channel).unreadBytes();
             }
 
             @Override
