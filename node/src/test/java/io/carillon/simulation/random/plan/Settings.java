@@ -24,7 +24,9 @@ public final class Settings {
         if (plan.has(Feature.EVICTION) || plan.has(Feature.BROADCASTS)) {
             draw("mqtt.sessions.offlineInMemory", 0, 0, 8, 32);
         }
-        sometimes(DISCONNECT_ON_REJECTION, true);
+        if (!plan.has(Feature.STREAM_BUDGET)) { // its ledger stays full permanently
+            sometimes(DISCONNECT_ON_REJECTION, true);
+        }
         if (plan.has(Feature.RELAXED_FSYNC)) {
             draw("storage.fsync", "os", "10ms", "1s");
         }
