@@ -1,0 +1,2 @@
+/** Model checking of the classes that threads share. */
+package io.carillon.race;
