@@ -2,6 +2,7 @@ package io.carillon.simulation.mutation;
 
 import io.carillon.simulation.mutation.Trials.Outcome;
 import io.carillon.simulation.random.Verdict;
+import io.carillon.simulation.random.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,9 @@ public final class MutationScore implements Callable<Integer> {
             description = "Seeds on which all survivors then run together.")
     int togetherSeeds = 150;
 
+    @Option(names = "--seconds", description = "Simulated time with faults in each run.")
+    int seconds = Plan.SECONDS;
+
     @Option(
             names = "--journal",
             paramLabel = "DIRECTORY",
@@ -81,11 +85,12 @@ public final class MutationScore implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, ReflectiveOperationException {
         if (count < 1
+                || seconds < 1
                 || coverageSeeds < (only.isEmpty() ? 1 : 0)
                 || aloneSeeds < 0
                 || togetherSeeds < 0) {
             System.err.println(
-                    "--count and --coverage must be positive, and --alone and --together at least 0");
+                    "--count, --seconds and --coverage must be positive, and --alone and --together at least 0");
             return 2;
         }
         List<Mutation> all =
@@ -105,8 +110,9 @@ public final class MutationScore implements Callable<Integer> {
                 new Trials(
                         all,
                         Verdict.class,
+                        seconds,
                         Files.createDirectories(directory)
-                                .resolve(ClassFiles.checksum() + ".jsonl"));
+                                .resolve(ClassFiles.checksum() + "-" + seconds + ".jsonl"));
         List<Outcome> coverage = measureCoverage(trials);
         List<Mutation> sample = only.isEmpty() ? draw(all, coverage) : named;
 

@@ -19,7 +19,7 @@ class SearchTest {
     @TempDir Path directory;
 
     /** Stands in for the simulator. Seed 1 always fails, and only seed 3 needs the removal. */
-    public static final class Subject implements LongFunction<String> {
+    public record Subject(int seconds) implements LongFunction<String> {
         @Override
         public String apply(long seed) {
             Map<Long, String> violations = new HashMap<>(Map.of(1L, "known", 3L, "stale"));
@@ -35,7 +35,7 @@ class SearchTest {
         List<String> kills = new ArrayList<>();
         Search search =
                 new Search(
-                        new Trials(mutations, Subject.class, directory.resolve("journal")),
+                        new Trials(mutations, Subject.class, 0, directory.resolve("journal")),
                         mutations,
                         (mutation, outcome) ->
                                 kills.add(

@@ -45,16 +45,20 @@ final class Trials {
     private final Path journal;
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
-    /** The simulator returns a seed's violation, or null. */
-    Trials(List<Mutation> all, Class<? extends LongFunction<?>> simulator, Path journal)
+    /** The simulator is constructed with the seconds, and returns a seed's violation, or null. */
+    Trials(
+            List<Mutation> all,
+            Class<? extends LongFunction<?>> simulator,
+            int seconds,
+            Path journal)
             throws IOException, ReflectiveOperationException {
         this.all = all;
         this.simulator =
                 (LongFunction<?>)
                         new MutantLoader(all)
                                 .loadClass(simulator.getName())
-                                .getConstructor()
-                                .newInstance();
+                                .getConstructor(int.class)
+                                .newInstance(seconds);
         this.journal = journal;
         if (Files.exists(journal)) {
             for (String line : Files.readAllLines(journal)) {

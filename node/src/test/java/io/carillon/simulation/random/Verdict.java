@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
  * The violation that fails a seed, or null. Uses only JDK types, for callers in another class
  * loader.
  */
-public final class Verdict implements LongFunction<@Nullable String> {
+public record Verdict(int seconds) implements LongFunction<@Nullable String> {
     @Override
     public @Nullable String apply(long seed) {
-        return Run.of(Plan.of(seed), false).failure(false).map(Object::toString).orElse(null);
+        return Run.of(Plan.of(seed).withTiming(0, seconds), false)
+                .failure(false)
+                .map(Object::toString)
+                .orElse(null);
     }
 }
