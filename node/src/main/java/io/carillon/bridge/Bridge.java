@@ -96,7 +96,9 @@ final class Bridge implements Link.User {
     /** Begins to look whether the bridge is to run here. */
     void start(boolean isPaused) {
         paused = isPaused;
-        looks = setup.loop().scheduleAtFixedRate(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        looks =
+                setup.loop()
+                        .scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Completes once its queue is subscribed, or another node is found to run it. */

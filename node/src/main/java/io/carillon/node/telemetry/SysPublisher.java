@@ -57,7 +57,7 @@ public final class SysPublisher implements RetainedSource {
         SysTopics topics =
                 new SysTopics(metrics, usedHeapBytes, Version.TEXT, monotonicMillis.getAsLong());
         ScheduledFuture<?> ticks =
-                timer.scheduleAtFixedRate(
+                timer.scheduleWithFixedDelay(
                         () -> publish(topics, router), 0, intervalMillis, TimeUnit.MILLISECONDS);
         return () -> ticks.cancel(false);
     }

@@ -2,6 +2,7 @@ package io.carillon.simulation.random;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.ErrorLog;
@@ -19,10 +20,13 @@ import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.random.workload.Aging;
 import io.carillon.simulation.random.workload.Bridged;
 import io.carillon.simulation.random.workload.Churn;
 import io.carillon.simulation.random.workload.CompetingStreams;
 import io.carillon.simulation.random.workload.DiskBudget;
+import io.carillon.simulation.random.workload.EditedQueue;
+import io.carillon.simulation.random.workload.EditedStream;
 import io.carillon.simulation.random.workload.ExternalClients;
 import io.carillon.simulation.random.workload.Fleet;
 import io.carillon.simulation.random.workload.JobFlow;
@@ -43,6 +47,7 @@ import io.carillon.simulation.random.workload.Wills;
 import io.carillon.simulation.random.workload.Workload;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimOperator;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -125,6 +130,10 @@ final class Run {
         add(Feature.SINK, () -> new Sink(run));
         add(Feature.BRIDGE, () -> new Bridged(run, clients));
         add(Feature.STREAM, () -> new Streams(run, clients));
+        add(Feature.EDITED_QUEUE, () -> new EditedQueue(run, clients));
+        if (!plan.has(Feature.STREAM_BUDGET) && !plan.has(Feature.DISK_BUDGET)) {
+            add(Feature.EDITED_STREAM, () -> new EditedStream(run, clients));
+        }
         add(Feature.PRESENCE, () -> new Presence(run, clients));
         add(Feature.BROADCASTS, () -> new Fleet(run, clients));
         add(Feature.OWN_FILTERS, () -> new OwnFilters(run, clients));
@@ -259,8 +268,11 @@ final class Run {
         run.world.pass(15_000);
         clients.all().forEach(client -> client.goOffline(Connection.End.DISCONNECT, NEVER));
         run.world.pass(1_000);
+        if (plan.has(Feature.AGING)) {
+            age();
+        }
         for (Client client : clients.all()) {
-            if (client.options.expirySeconds == Options.PERSISTENT) {
+            if (client.options.expirySeconds == Options.PERSISTENT && !plan.has(Feature.AGING)) {
                 run.await(() -> new SimOperator(run.anyReadyNode()).deleteSession(client.id));
             }
         }
@@ -270,6 +282,31 @@ final class Run {
                         baseline.check(
                                 workloads.stream().map(Workload::queues).toList(), findings));
         run.findings.reach(RareState.BASELINE_REACHED);
+    }
+
+    private void age() {
+        Aging aging = new Aging(run);
+        aging.store();
+        skipDuringFaults(Duration.ofHours(plan.between("hours", 2, 20)));
+        run.world.pass(CLOCK_GRACE_MILLIS);
+        aging.checkAfterHours();
+        long before = run.world.clock().millis();
+        skipDuringFaults(Duration.ofDays(plan.between("days", 8, 60)));
+        run.world.pass(CLOCK_GRACE_MILLIS);
+        eventually(
+                1_000L * DeduplicationTable.STEADY_TICKS,
+                findings -> aging.checkAfterWeeks(findings, before));
+    }
+
+    private void skipDuringFaults(Duration time) {
+        run.active = true;
+        faults.start();
+        run.world.pass(run.world.upTo(2_000));
+        faults.skip(time);
+        run.world.pass(8_000);
+        run.active = false;
+        faults.repairAll();
+        await("the cluster recovers", faults::isHealthy);
     }
 
     /** Reports what a check still finds when the time is up. */

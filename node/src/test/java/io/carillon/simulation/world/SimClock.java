@@ -19,7 +19,7 @@ final class SimClock implements InstantSource, Ticker {
         this.world = world;
         anchorMillis = world.now();
         long uptimeMillis = 60_000L + world.upTo(1_000_000_000);
-        anchorNanos = uptimeMillis * NANOS_PER_MILLI;
+        anchorNanos = (uptimeMillis - world.skippedMillis()) * NANOS_PER_MILLI;
         wallOffsetMillis = world.epochMillis() - uptimeMillis;
     }
 
@@ -28,7 +28,7 @@ final class SimClock implements InstantSource, Ticker {
     }
 
     void drift(long ppm) {
-        anchorNanos = nanoTime();
+        anchorNanos += (world.now() - anchorMillis) * nanosPerMilli;
         anchorMillis = world.now();
         nanosPerMilli = NANOS_PER_MILLI + ppm;
     }
@@ -40,7 +40,9 @@ final class SimClock implements InstantSource, Ticker {
 
     @Override
     public long nanoTime() {
-        return anchorNanos + (world.now() - anchorMillis) * nanosPerMilli;
+        return anchorNanos
+                + world.skippedMillis() * NANOS_PER_MILLI
+                + (world.now() - anchorMillis) * nanosPerMilli;
     }
 
     @Override

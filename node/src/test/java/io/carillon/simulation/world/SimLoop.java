@@ -213,7 +213,7 @@ final class SimLoop implements OwnedLoop {
             }
             long millis = process.node.clock.millisUntil(nanos);
             if (millis > 0) {
-                world.in(millis, this::await);
+                world.timerIn(millis, this::await);
             } else {
                 execute(this);
             }

@@ -31,7 +31,7 @@ public record SimOperator(SimNode node) {
     private static final int DRAIN_CLIENTS_PER_SECOND = 1_000;
     private static final long POLL_MILLIS = 500;
 
-    private interface Request<T> {
+    public interface Request<T> {
         CompletableFuture<T> send(Core core) throws Exception;
     }
 
@@ -221,7 +221,7 @@ public record SimOperator(SimNode node) {
                 });
     }
 
-    private <T> CompletableFuture<T> call(Request<T> request) {
+    public <T> CompletableFuture<T> call(Request<T> request) {
         if (!node.isUp()) {
             return CompletableFuture.failedFuture(new IOException(node + " is down"));
         }

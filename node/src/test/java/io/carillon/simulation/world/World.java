@@ -1,5 +1,6 @@
 package io.carillon.simulation.world;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -25,10 +26,12 @@ public class World {
 
     private Consumer<String> logger = _ -> {};
     private long now;
+    private long skippedMillis;
     private long scheduled;
     private long trace = 17;
 
-    private record Event(long atMillis, long order, Runnable task) implements Comparable<Event> {
+    private record Event(long atMillis, long order, Runnable task, boolean isTimer)
+            implements Comparable<Event> {
         @Override
         public int compareTo(Event other) {
             return atMillis != other.atMillis
@@ -57,12 +60,32 @@ public class World {
     }
 
     long epochMillis() {
-        return EPOCH_MILLIS + now;
+        return EPOCH_MILLIS + now + skippedMillis;
     }
 
     /** Tasks that are due at the same time run in the order of scheduling. */
     public void in(long millis, Runnable task) {
-        events.add(new Event(now + Math.max(0, millis), scheduled++, task));
+        events.add(new Event(now + Math.max(0, millis), scheduled++, task, false));
+    }
+
+    /** Like {@link #in}, but a {@link #skip} runs it early, so that it can read its clock again. */
+    void timerIn(long millis, Runnable task) {
+        events.add(new Event(now + millis, scheduled++, task, true));
+    }
+
+    /**
+     * Advances all clocks, as if all machines had been suspended. {@link #now} does not count that
+     * time.
+     */
+    public void skip(Duration time) {
+        skippedMillis += time.toMillis();
+        List<Event> timers = events.stream().filter(Event::isTimer).sorted().toList();
+        events.removeIf(Event::isTimer);
+        timers.forEach(timer -> timerIn(0, timer.task()));
+    }
+
+    long skippedMillis() {
+        return skippedMillis;
     }
 
     /** Runs the task within this millisecond, at a position that the seed draws. */

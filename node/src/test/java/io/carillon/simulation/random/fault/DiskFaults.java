@@ -41,6 +41,7 @@ final class DiskFaults {
 
     boolean failSyncs(SimNode node, long millis) {
         return outages.begin(
+                Impact.failure(node),
                 node + "'s disk fails to sync",
                 millis,
                 () -> node.disk().failSyncs(true),

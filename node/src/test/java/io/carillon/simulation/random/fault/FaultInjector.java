@@ -9,6 +9,7 @@ import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -198,6 +199,11 @@ public final class FaultInjector {
             minority.forEach(node -> nodes.crash(node, NEVER));
         }
         return network.others(minority);
+    }
+
+    public void skip(Duration time) {
+        outages.note("all clocks skip " + time, 0);
+        run.world.skip(time);
     }
 
     public void repairAll() {

@@ -41,6 +41,12 @@ public enum Feature {
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */
     CLEANUP(15, 1),
+    /** With CLEANUP: hours and then weeks pass during faults, and sessions expire instead. */
+    AGING(20, 4),
+    /** A work queue that is changed, deleted and created again under load. */
+    EDITED_QUEUE(15, 4),
+    /** The same for a stream. */
+    EDITED_STREAM(15, 4),
     /** Streams that compete for a small disk budget. */
     STREAM_BUDGET(15, 3),
     /** Filters that contain their client's ID. */
