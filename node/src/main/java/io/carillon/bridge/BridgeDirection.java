@@ -136,7 +136,6 @@ final class BridgeDirection implements RetryWindow.Output {
             ends().to().write(new Pubrel(packet.packetId()));
             forgotten.set(packet.packetId());
         }
-
         if (mark.isIn(packet.message().properties())) {
             counts.loops().increment();
             acknowledge(packet, ReasonCode.SUCCESS);

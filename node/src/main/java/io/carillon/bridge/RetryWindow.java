@@ -55,6 +55,7 @@ final class RetryWindow {
     private int rejections;
     private boolean lacksWitness;
     private long holdMillis;
+    private long tooLargeBytes = Long.MAX_VALUE;
 
     /** Until then, a failure is more likely another poison message than an outage. */
     private long seriesUntilMillis = Long.MIN_VALUE;
@@ -73,6 +74,7 @@ final class RetryWindow {
         witnessDue &= oneAtATime;
         paused = false;
         lacksWitness = false;
+        tooLargeBytes = Long.MAX_VALUE;
         if (holdMillis > 0) {
             pause(holdMillis);
         } else if (witnessDue) {
@@ -253,9 +255,11 @@ final class RetryWindow {
         while (oneAtATime && !paused && sent.isEmpty() && !pending.isEmpty()) {
             if (suspect != null && suspect.isPoison()) {
                 seriesUntilMillis =
-                        suspect.probe.sawNetworkFail()
-                                ? Long.MIN_VALUE
-                                : output.nowMillis() + SERIES_MILLIS;
+                        output.nowMillis() + (suspect.probe.sawNetworkFail() ? 0 : SERIES_MILLIS);
+                Publish poison = pending.get(oldest());
+                if (poison != null && suspect.probe.blamesSize()) {
+                    tooLargeBytes = poison.message().bytes();
+                }
                 deadLetter(oldest(), suspect.reason());
             } else if (suspect == null && failed.isEmpty() && !pending.containsValue(null)) {
                 oneAtATime = false;
@@ -315,7 +319,9 @@ final class RetryWindow {
             return; // settled while it waited, by a response to an earlier transmission
         }
         sent.add(id);
-        if (!output.send(packet, failed.contains(id))) {
+        if (packet.dup() && packet.message().bytes() >= tooLargeBytes) { // not a later replay
+            deadLetter(id, "it is at least as large as one that made the broker disconnect");
+        } else if (!output.send(packet, failed.contains(id))) {
             remove(id);
         }
     }
