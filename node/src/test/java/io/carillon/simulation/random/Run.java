@@ -7,6 +7,8 @@ import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.ErrorLog;
 import io.carillon.simulation.random.check.Probes;
+import io.carillon.simulation.random.check.PropertyCheck;
+import io.carillon.simulation.random.check.SessionCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
@@ -17,6 +19,7 @@ import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Violation;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
@@ -24,6 +27,7 @@ import io.carillon.simulation.random.workload.Aging;
 import io.carillon.simulation.random.workload.Bridged;
 import io.carillon.simulation.random.workload.Churn;
 import io.carillon.simulation.random.workload.CompetingStreams;
+import io.carillon.simulation.random.workload.DeviceStatus;
 import io.carillon.simulation.random.workload.DiskBudget;
 import io.carillon.simulation.random.workload.EditedQueue;
 import io.carillon.simulation.random.workload.EditedStream;
@@ -34,6 +38,7 @@ import io.carillon.simulation.random.workload.Jobs;
 import io.carillon.simulation.random.workload.LimitedQueues;
 import io.carillon.simulation.random.workload.OwnFilters;
 import io.carillon.simulation.random.workload.Permissions;
+import io.carillon.simulation.random.workload.Pipelining;
 import io.carillon.simulation.random.workload.Presence;
 import io.carillon.simulation.random.workload.Publishers;
 import io.carillon.simulation.random.workload.RemoteDevice;
@@ -68,6 +73,9 @@ final class Run {
      * The budget removes its last excess in steps, and waits two minutes for the store after each.
      */
     private static final long BUDGET_MILLIS = 600_000;
+
+    /** By then the wills of a failed node are due, although it stays down. */
+    private static final long WILLS_MILLIS = 18_000;
 
     private final RunContext run;
     private final Plan plan;
@@ -117,6 +125,8 @@ final class Run {
             workloads.add(device);
         }
         add(Feature.CHURN, () -> new Churn(run, clients));
+        add(Feature.DEVICE_STATUS, () -> new DeviceStatus(run, clients));
+        add(Feature.PIPELINING, () -> new Pipelining(run, clients));
         add(Feature.RETAINED, () -> new Retained(run, clients));
         add(Feature.SHARED_GROUPS, () -> new SharedGroups(run, clients));
         add(Feature.FILTERING_ACL, () -> new Sites(run, clients));
@@ -208,6 +218,7 @@ final class Run {
             run.world.passUntil(1_000L * plan.seconds(), run.findings::hasFailed);
         }
         run.active = false;
+        run.activeUntil = run.now();
     }
 
     private void serveWithoutMinority() {
@@ -228,6 +239,9 @@ final class Run {
                                                             quorum.contains(
                                                                     each.connection().node)));
             requireProbes(quorum);
+            if (plan.has(Feature.DEVICE_STATUS)) {
+                run.world.pass(WILLS_MILLIS);
+            }
             clients.all().forEach(client -> client.options.node = null);
             run.findings.reach(RareState.SERVED_WITHOUT_MINORITY);
         }
@@ -248,13 +262,17 @@ final class Run {
     private void checkHistory() {
         workloads.forEach(Workload::finish);
         eventually(
-                Math.max(recoveryMillis(), plan.has(Feature.STREAM_BUDGET) ? BUDGET_MILLIS : 0),
+                recoveryMillis(),
                 findings -> {
                     if (!clients.areServed()) {
                         findings.report(
                                 Check.LIVENESS, "clients do not stay served:", clients.waiting());
                     }
-                    clients.all().forEach(client -> ConnectionCheck.check(run, findings, client));
+                    for (Client client : clients.withVisitors()) {
+                        ConnectionCheck.check(run, findings, client);
+                        new SessionCheck(run, findings, client).check();
+                        new PropertyCheck(run, findings, client).check();
+                    }
                     workloads.forEach(workload -> workload.check(findings));
                 });
     }
@@ -317,12 +335,26 @@ final class Run {
             run.world.pass(2_000 + (run.now() - start) / 3);
             findings = new Findings();
             check.accept(findings);
-        } while (findings.hasFailed() && run.now() < start + millis);
+        } while (findings.hasFailed() && run.now() < start + patienceMillis(findings, millis));
         run.findings.addAll(findings);
     }
 
+    private long patienceMillis(Findings findings, long usualMillis) {
+        List<Check> failed =
+                findings.violations().stream()
+                        .map(Violation::check)
+                        .filter(each -> each.enforced)
+                        .toList();
+        if (failed.stream().allMatch(Check::isFinal)) {
+            return 0;
+        }
+        return plan.has(Feature.STREAM_BUDGET) && failed.equals(List.of(Check.P8_BOUNDS))
+                ? BUDGET_MILLIS
+                : usualMillis;
+    }
+
     private long recoveryMillis() {
-        return RECOVERY_MILLIS
+        return (plan.has(Feature.SINGLE_FAULTS) ? RECOVERY_MILLIS / 3 : RECOVERY_MILLIS)
                 + (run.injected.containsKey(Fault.CLOCK_STEP) && plan.has(Feature.DELAYED)
                         ? CLOCK_GRACE_MILLIS
                         : 0);

@@ -1,123 +1,194 @@
 package io.carillon.simulation.random.check;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
+
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
-import io.carillon.simulation.random.client.Options;
+import io.carillon.simulation.random.client.Connection.End;
+import io.carillon.simulation.random.client.Request;
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Health;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
 
-/** Sessions last as long as requested, and the broker ends no connection without a cause. */
-public final class ConnectionCheck {
+/** The broker responds in time, and rejects or disconnects no client without a cause. */
+public record ConnectionCheck(RunContext run, Findings findings, Client client) {
     /** How long after a fault a client may still feel it. */
-    public static final long AFTERMATH_MILLIS = 6_000;
+    public static final long AFTERMATH_MILLIS = Health.AFTERMATH_MILLIS;
 
-    private ConnectionCheck() {}
+    /** A retained message may wait 1.5 seconds for the promises of route templates. */
+    private static final long RESPONSE_MILLIS = 2_000;
 
     public static void check(RunContext run, Findings findings, Client client) {
-        Connection accepted = null;
+        ConnectionCheck check = new ConnectionCheck(run, findings, client);
         for (Connection connection : client.connections) {
-            checkEnd(run, findings, client, connection);
-            if (connection.wasAccepted()) {
-                if (accepted != null) {
-                    checkSession(run, findings, client.options, accepted, connection);
-                    if (accepted.socket.isOpenAtServer()) {
-                        findings.report(
-                                Check.P2_ONE_CONNECTION,
-                                accepted,
-                                "is still open after",
-                                connection);
-                    }
-                }
-                accepted = connection;
+            check.checkTakeover(connection);
+            check.checkResponseOrder(connection);
+            if (!client.options.mayBeDisconnected) {
+                check.checkEnd(connection);
+                connection.requests.forEach(request -> check.checkResponse(connection, request));
             }
         }
     }
 
-    private static void checkSession(
-            RunContext run,
-            Findings findings,
-            Options options,
-            Connection former,
-            Connection next) {
-        long expiryMillis = 1_000L * options.expirySeconds;
-        if (next.sessionPresent) {
-            long noticedAt = former.endedAt + Connection.SILENCE_MILLIS;
-            boolean expired =
-                    options.losesSessions
-                            && run.clockErrorMillis == 0
-                            && !former.impaired
-                            && run.timeline.isCalm(
-                                    former.endedAt - AFTERMATH_MILLIS, next.acceptedAt)
-                            && next.openedAt > noticedAt + expiryMillis;
-            if (next.cleanStart || expired) {
-                findings.report(
-                        Check.P1_SESSION, next, "resumed the session of", former, "after its end");
-            }
-        } else if (!next.cleanStart
-                && (!options.losesSessions
-                        || !former.impaired
-                                && next.acceptedAt + run.clockErrorMillis + 200
-                                        < former.endedAt + expiryMillis
-                                && run.timeline.isCalm(
-                                        former.endedAt - AFTERMATH_MILLIS, former.endedAt))) {
-            findings.report(Check.P1_SESSION, next, "did not find the session of", former);
+    private void checkTakeover(Connection connection) {
+        if (connection.wasAccepted()
+                && connection.socket.isOpenAtServer()
+                && connection.successor() != null) {
+            findings.report(
+                    Check.P2_ONE_CONNECTION,
+                    connection,
+                    "is still open after",
+                    connection.successor());
         }
-    }
-
-    private static void checkEnd(
-            RunContext run, Findings findings, Client client, Connection connection) {
-        List<Connection> abandoned =
-                client.connections.subList(0, connection.number).stream()
-                        .filter(other -> !other.wasAccepted() && other.reason == null)
-                        .toList();
         if (connection.reason == ReasonCode.SESSION_TAKEN_OVER
                 && connection.probed
-                && areDetectable(abandoned, connection)) {
+                && !mayYieldToAbandoned(connection, 0)) {
             findings.report(
                     Check.ABANDONED_CONNECT,
                     connection,
                     "was taken over by an earlier attempt at",
                     connection.endedAt);
-            return;
         }
-        if (connection.end != Connection.End.BY_BROKER && connection.end != Connection.End.TIMEOUT
-                || connection.impaired
-                || client.options.mayBeDisconnected
-                || connection.wasAccepted()
-                        && connection.wasHeldBack
-                        && connection.end == Connection.End.BY_BROKER
-                        && run.settings.rejectsByClosing(client.options.version)
-                || !run.timeline.isCalm(
-                        connection.endedAt
-                                - AFTERMATH_MILLIS
-                                - (connection.end == Connection.End.TIMEOUT
-                                        ? 1_000L * client.options.keepAliveSeconds
-                                        : 0),
-                        connection.endedAt)) {
-            return;
-        }
-        List<Connection> recent =
-                abandoned.stream()
-                        .filter(other -> other.endedAt > connection.endedAt - AFTERMATH_MILLIS)
-                        .toList();
-        if (!areDetectable(recent, connection)) {
-            return;
-        }
-        findings.report(
-                recent.isEmpty() ? Check.ISOLATION : Check.ABANDONED_CONNECT,
-                connection,
-                "ended without a fault or limit at",
-                connection.endedAt,
-                connection.end,
-                connection.reason);
     }
 
     /** No broker can know that a client has gone while its FIN is still in the network. */
-    private static boolean areDetectable(List<Connection> abandoned, Connection next) {
-        return abandoned.stream()
-                .allMatch(each -> next.probed && each.socket.endedBefore(next.socket));
+    private boolean mayYieldToAbandoned(Connection connection, long since) {
+        return client.connections.subList(0, connection.number).stream()
+                .filter(
+                        each ->
+                                !each.wasAccepted()
+                                        && (each.reason == null || !connection.probed)
+                                        && each.deadlines.after(each.endedAt, RESPONSE_MILLIS)
+                                                > since)
+                .anyMatch(
+                        each -> !connection.probed || !each.socket.endedBefore(connection.socket));
+    }
+
+    private void checkEnd(Connection connection) {
+        long end = connection.observedUntil();
+        // Only seconds under load count, or the quiet end of a run would inflate the share.
+        for (long at = connection.acceptedAt; at < Math.min(end, run.activeUntil); at += 1_000) {
+            staysOpen(connection, at).require(true);
+        }
+        if (connection.end != End.BY_BROKER && connection.end != End.TIMEOUT
+                || end >= connection.overdueAt) {
+            return;
+        }
+        long waitedFrom =
+                connection.requests.stream()
+                        .filter(each -> each.answeredAt == NEVER)
+                        .mapToLong(each -> each.sentAt)
+                        .min()
+                        .orElse(end);
+        // The client's or the broker's configured timeout may be shorter than a failover.
+        boolean timedOut = connection.end == End.TIMEOUT || end - waitedFrom > 2_500;
+        long from =
+                connection.end == End.TIMEOUT
+                        ? Math.min(waitedFrom, end - 1_000L * client.options.keepAliveSeconds)
+                        : waitedFrom;
+        staysOpen(connection, end)
+                .unless(
+                        timedOut
+                                && connection.deadlines.after(from, RESPONSE_MILLIS)
+                                        > Math.min(end, from + RESPONSE_MILLIS),
+                        Excuse.POSTPONED)
+                .unless(
+                        run.settings.rejectsByClosing(client.options.version)
+                                && connection.wasHeldBack(end),
+                        Excuse.FULL_QUEUE)
+                .unless(mayYieldToAbandoned(connection, end), Excuse.RACE)
+                .require(
+                        false,
+                        connection,
+                        "on",
+                        connection.node,
+                        "ended without a fault or limit at",
+                        end,
+                        connection.end,
+                        connection.reason);
+    }
+
+    private Findings.Claim staysOpen(Connection connection, long at) {
+        return findings.owe(Obligation.NO_DISCONNECT)
+                .unless(
+                        !run.health.failed(connection.node).isCalm(at - SLOT_MILLIS, at),
+                        Excuse.NODE_FAULT)
+                .unless(!connection.link.isCalm(at, at), Excuse.CLIENT_LINK);
+    }
+
+    private void checkResponse(Connection connection, Request request) {
+        long sentAt = request.sentAt;
+        Published message = request.message;
+        if (sentAt + RESPONSE_MILLIS < connection.observedUntil()) {
+            long deadline = connection.deadlines.after(sentAt, RESPONSE_MILLIS);
+            findings.owe(Obligation.PROMPT_RESPONSE)
+                    .unless(
+                            isPostponed(sentAt, deadline) || deadline >= connection.observedUntil(),
+                            Excuse.POSTPONED)
+                    .unless(connection.wasHeldBack(sentAt), Excuse.FULL_QUEUE)
+                    .require(
+                            request.answeredAt <= deadline,
+                            connection,
+                            "had no response to",
+                            request,
+                            "by",
+                            deadline);
+        }
+        if (request.answeredAt != NEVER
+                && (message == null
+                        ? request.type.endsWith("ubscribe") && !client.options.lacksPermissions
+                        : !message.forbidden)) {
+            findings.owe(Obligation.NO_REJECTION)
+                    .unless(
+                            !run.health.failed(connection.node).isCalm(sentAt, request.answeredAt),
+                            Excuse.NODE_FAULT)
+                    .unless(
+                            message != null
+                                    && message.origin != null
+                                    && !run.health
+                                            .failed(message.origin.node())
+                                            .isCalm(message.sentAt, sentAt),
+                            Excuse.NODE_FAULT)
+                    .unless(message != null && run.mayMeetFullQueue(message), Excuse.FULL_QUEUE)
+                    .require(
+                            !request.reason.isError(),
+                            connection,
+                            "got",
+                            request.reason,
+                            "without a fault or limit for",
+                            request);
+        }
+    }
+
+    /** A deadline that a series of faults has moved this far no longer measures latency. */
+    static boolean isPostponed(long from, long deadline) {
+        return deadline > from + 25_000;
+    }
+
+    /** [MQTT-4.6.0-2] and [MQTT-4.6.0-3]. */
+    private void checkResponseOrder(Connection connection) {
+        Map<QoS, Request> latest = new EnumMap<>(QoS.class);
+        for (Request request : connection.requests) {
+            if (request.message != null
+                    && latest.put(request.message.qos, request) instanceof Request earlier
+                    && earlier.answeredAt > request.answeredAt) {
+                findings.report(
+                        Check.PROTOCOL,
+                        connection,
+                        "got the response to",
+                        request,
+                        "before that to",
+                        earlier);
+            }
+        }
     }
 }

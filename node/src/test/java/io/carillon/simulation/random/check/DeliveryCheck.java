@@ -1,19 +1,17 @@
 package io.carillon.simulation.random.check;
 
-import static io.carillon.simulation.random.history.Timeline.NEVER;
-
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Session;
-import io.carillon.simulation.random.client.Subscriptions;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
-import io.carillon.simulation.random.plan.Fault;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,25 +35,7 @@ public final class DeliveryCheck {
     public static void subscriber(
             RunContext run, Findings findings, Client client, QueueModel queue) {
         for (Session session : client.sessions) {
-            Inbox inbox = session.inbox;
-            Subscriptions subscriptions = session.subscriptions;
-            DeliveryCheck check = new DeliveryCheck(run, findings, client.id, inbox);
-            check.onlyRequested(subscriptions::allow);
-            check.noDuplicates(client.options.isPersistent());
-            // A dropped message that its publisher retransmits arrives behind later ones.
-            check.inOrder(
-                    message ->
-                            subscriptions.owe(message)
-                                    && (message.transmissions == 1
-                                            || !queue.mayHaveBeenFull(
-                                                    run, message, inbox, subscriptions::allow)));
-            check.noLoss(
-                    message ->
-                            subscriptions.owe(message)
-                                    && (session.isConnected()
-                                            || inbox.passed(message.routedBy()) != NEVER),
-                    queue,
-                    subscriptions::allow);
+            new SubscriberCheck(run, findings, client, session, queue).check();
         }
     }
 
@@ -78,50 +58,63 @@ public final class DeliveryCheck {
                             > (message.qos.acknowledged() ? message.qos : raisedTo).level()) {
                 findings.report(
                         Check.P3_SUBSCRIPTION, receiver, "got", message, "without a subscription");
-            } else if (delivery.at + run.clockErrorMillis + 100
+            } else if (delivery.at + run.health.clockError(delivery.at) + 100
                     < message.sentAt + 1_000L * message.delaySeconds) {
                 findings.report(Check.TIMING, receiver, "got", message, "before it was due");
             } else if (delivery.prompt
                     && message.expirySeconds > 0
                     && message.transmissions == 1
-                    && run.clockErrorMillis == 0
                     && run.timeline.afterCalm(
-                                    message.routedBy() + 1_000L * message.expirySeconds, 1_500)
+                                    message.routedBy()
+                                            + 1_000L * message.expirySeconds
+                                            + 2 * run.health.clockError(delivery.at),
+                                    1_500)
                             < delivery.at - delivery.busyMillis) {
                 findings.report(Check.TIMING, receiver, "got", message, "after its expiry");
             }
         }
     }
 
-    /** QoS 1 may repeat only after a reconnect of the publisher or the receiver. */
     public void noDuplicates(boolean survivesFaults) {
-        for (Delivery delivery : inbox.all()) {
-            Published message = delivery.message;
+        noDuplicates(survivesFaults, _ -> true);
+    }
+
+    /** QoS 1 may repeat once for each retransmission, and once for each PUBACK that was lost. */
+    void noDuplicates(boolean survivesFaults, Predicate<Delivery> mayBeRedelivered) {
+        for (Delivery first : inbox.all()) {
+            Published message = first.message;
             List<Delivery> copies = inbox.of(message);
-            int index = copies.indexOf(delivery);
-            if (index <= 0
-                    || message.sentAt < run.fullGuaranteesFrom
-                            && (message.transmissions > 1 || !message.isImmediate())
-                    || run.plan.has(Fault.LEADER_TRANSFER) && mayBeRenumbered(message)
-                    || (!survivesFaults || mayRepeatAfterFault(delivery))
-                            && !run.timeline.isCalm(message.sentAt, delivery.at)) {
+            if (copies.indexOf(first) != 0) {
                 continue;
             }
-            Delivery before = copies.get(index - 1);
-            if (message.qos == QoS.AT_LEAST_ONCE && message.transmissions > 1
-                    || delivery.qos == QoS.AT_LEAST_ONCE
-                            && before.connection != delivery.connection) {
+            Delivery last = copies.getLast();
+            long allowed =
+                    (message.qos == QoS.AT_LEAST_ONCE ? Math.max(1, message.transmissions) : 1)
+                            + copies.stream()
+                                    .filter(
+                                            each ->
+                                                    each.qos == QoS.AT_LEAST_ONCE
+                                                            && each.connection != last.connection)
+                                    .filter(mayBeRedelivered)
+                                    .count();
+            boolean steady = run.health.wereAllShardsSteady(message.sentAt, last.at);
+            findings.owe(Obligation.BOUNDED_REPEATS)
+                    .unless(
+                            message.sentAt < run.fullGuaranteesFrom
+                                    && (message.transmissions > 1 || !message.isImmediate()),
+                            Excuse.FEATURE_LEVEL)
+                    .unless(
+                            !steady && (!survivesFaults || mayRepeatAfterFault(first)),
+                            Excuse.LEADER_CHANGE)
+                    .require(
+                            copies.size() <= allowed,
+                            receiver,
+                            "got",
+                            message,
+                            "at",
+                            copies.stream().map(each -> each.at).toList());
+            if (copies.size() > 1) {
                 findings.reach(RareState.QOS1_DUPLICATE);
-            } else {
-                findings.report(
-                        Check.P5_DUPLICATE,
-                        receiver,
-                        "got",
-                        message,
-                        "at",
-                        before.at,
-                        "and",
-                        delivery.at);
             }
         }
     }
@@ -141,7 +134,7 @@ public final class DeliveryCheck {
     private boolean mayBeRenumbered(Published message) {
         return message.qos == QoS.EXACTLY_ONCE
                 && message.sentAt < run.fullGuaranteesFrom
-                && !run.limitedFilters.isEmpty();
+                && !(run.limitedFilters.isEmpty() && run.limitedQueues.isEmpty());
     }
 
     /** Judges first arrivals, except those of messages that the broker never accepted. */
@@ -160,35 +153,32 @@ public final class DeliveryCheck {
                             new Sequence(message.source, message.topic, message.qos, delivery.qos),
                             message,
                             (one, other) -> one.number > other.number ? one : other);
-            boolean mayHaveExpired = message.transmissions > 1 && message.expirySeconds > 0;
-            if (later.number > message.number
-                    && !mayHaveExpired
-                    && !mayBeOvertaken(message)
-                    && judged.test(message)) {
-                findings.report(Check.P4_ORDER, receiver, "got", later, "before", message);
+            if (judged.test(message)) {
+                oweOrder(message)
+                        .require(later.equals(message), receiver, "got", later, "before", message);
             }
         }
     }
 
-    /**
-     * P4 covers a rejected and resent message only if rejections disconnect, and once finalized.
-     */
-    private boolean mayBeOvertaken(Published message) {
-        boolean unfinalized = message.sentAt < run.resendsOrderedFrom;
+    private Findings.Claim oweOrder(Published message) {
+        boolean resent = message.transmissions > 1;
         // Its node resends it too, to a new leader.
-        boolean resent =
-                message.transmissions > 1
-                        || unfinalized
-                                && !run.timeline.isCalm(message.sentAt, message.acknowledgedAt);
-        boolean byReasonCode = !run.settings.rejectsByClosing(message.version);
-        return resent
-                && (byReasonCode || unfinalized)
-                && (run.limitedFilters.stream().anyMatch(message::matches)
-                        || metFullDisks(message)
-                        || byReasonCode && metShardOutage(message));
+        boolean unfinalized =
+                message.sentAt < run.resendsOrderedFrom
+                        && (resent || !run.timeline.isCalm(message.sentAt, message.acknowledgedAt));
+        boolean unfenced = resent && !run.settings.rejectsByClosing(message.version);
+        boolean mayBeRejected =
+                (unfinalized || unfenced)
+                        && (run.mayMeetFullQueue(message)
+                                || metFullDisks(message)
+                                || unfenced && metShardOutage(message));
+        long arrivedAt = inbox.arrivalOf(message);
+        return findings.owe(resent ? Obligation.RESEND_ORDER : Obligation.ORDER)
+                .unless(resent && run.mayHaveExpired(message, arrivedAt), Excuse.EXPIRY)
+                .unless(mayBeRejected && unfinalized, Excuse.FEATURE_LEVEL)
+                .unlessKnown(mayBeRejected, Check.KNOWN_UNSEEN_REJECTION);
     }
 
-    /** The rejection may have been lost with the connection. */
     private boolean metShardOutage(Published message) {
         Long outage = run.shardOutages.floor(message.acknowledgedAt);
         return outage != null && run.timeline.afterCalm(outage, 2_000) > message.sentAt;
@@ -204,36 +194,33 @@ public final class DeliveryCheck {
     }
 
     public void noLoss(Predicate<Published> owed, QueueModel queue, Predicate<Published> enters) {
-        long dropped = 0;
         for (Published message : run.messages) {
-            if (!message.mustArrive() || inbox.has(message) || !owed.test(message)) {
+            if (!message.mustArrive() || !owed.test(message)) {
                 continue;
             }
-            if (message.expirySeconds > 0
-                    && message.earliestExpiry() - run.clockErrorMillis
-                            <= inbox.passed(message.routedBy())) {
+            boolean arrived = inbox.has(message);
+            long passed = Math.min(run.now(), inbox.passed(message.routedBy()));
+            boolean mayExpire = run.mayHaveExpired(message, passed);
+            boolean mayBeDropped = queue.excusesLoss(run, message, inbox, enters);
+            findings.owe(Obligation.DELIVERY)
+                    .unless(mayExpire, Excuse.EXPIRY)
+                    .unless(mayBeDropped, Excuse.FULL_QUEUE)
+                    .require(arrived, receiver, "did not get", message);
+            if (!arrived && mayExpire) {
                 findings.reach(RareState.LOSS_BY_EXPIRY);
-            } else if (queue.excusesLoss(run, message, inbox, enters)) {
+            } else if (!arrived && mayBeDropped) {
                 findings.reach(RareState.LOSS_BY_QUEUE_POLICY);
-                dropped++;
-            } else {
-                findings.report(
-                        message.isWill ? Check.P7_WILL : Check.P1_LOSS,
-                        receiver,
-                        "did not get",
-                        message);
-                return;
+                findings.queueDrops++;
             }
         }
-        long reported = run.monitoring.drops();
-        if (dropped > reported) {
+        if (findings.queueDrops > run.monitoring.drops()) {
             findings.report(
                     Check.P1_LOSS,
-                    receiver,
-                    "lost",
-                    dropped,
-                    "messages to its full queue, but the metrics report",
-                    reported);
+                    "full queues, including that of",
+                    receiver + ", lost",
+                    findings.queueDrops,
+                    "messages, but the metrics report",
+                    run.monitoring.drops());
         }
     }
 }

@@ -75,7 +75,7 @@ public final class ErrorLog extends TurboFilter {
                     && EXPECTED.entrySet().stream()
                             .noneMatch(
                                     each ->
-                                            run.injected.containsKey(each.getKey())
+                                            run.health.isUnderFault(each.getKey())
                                                     && each.getValue().matcher(text).find())) {
                 run.findings.report(Check.ERROR, text, "at", run.now());
             }

@@ -1,8 +1,12 @@
 package io.carillon.simulation.random.check;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +28,31 @@ public record QueueModel(
         this(messagesMax, bytesMax, dropsOldest, notifies, true);
     }
 
+    /** Registers a queue that delays or rejects messages once it is 90 % full. */
+    public static void limit(
+            RunContext run,
+            long messagesMax,
+            long bytesMax,
+            Inbox inbox,
+            Predicate<Published> enters) {
+        QueueModel nearlyFull =
+                new QueueModel(
+                        messagesMax * 9 / 10 - 1,
+                        bytesMax == Long.MAX_VALUE ? bytesMax : bytesMax / 2,
+                        false,
+                        false,
+                        false);
+        Map<Published, Boolean> known = new IdentityHashMap<>();
+        run.limitedQueues.add(
+                message ->
+                        enters.test(message)
+                                && known.computeIfAbsent(
+                                        message,
+                                        _ ->
+                                                nearlyFull.mayHaveBeenFull(
+                                                        run, message, inbox, enters)));
+    }
+
     public boolean excusesLoss(
             RunContext run, Published message, Inbox inbox, Predicate<Published> enters) {
         boolean wouldBeNotified =
@@ -37,10 +66,12 @@ public record QueueModel(
 
     public boolean mayHaveBeenFull(
             RunContext run, Published message, Inbox inbox, Predicate<Published> enters) {
-        if (equals(LOSSLESS)) {
+        if (bytesMax == Long.MAX_VALUE && messagesMax > 10L * run.messages.size()) {
             return false;
         }
-        long until = dropsOldest ? inbox.passed(message.routedBy()) : message.routedBy();
+        long routedBy =
+                Math.min(message.rejectedAt, message.isImmediate() ? message.acceptedBy() : NEVER);
+        long until = dropsOldest ? inbox.passed(routedBy) : routedBy;
         long count = 0;
         long bytes = 0;
         for (Published other : run.messages.reversed()) {

@@ -13,14 +13,13 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.simulation.random.history.Check;
-import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimAuthService;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
@@ -52,15 +51,16 @@ public final class Client {
 
     private final RunContext run;
     private @Nullable Connection connection;
+    private @Nullable Connection lastAccepted;
     private long offlineUntil = NEVER;
     private boolean startsOver;
-    private int window;
+    private int window = 3;
 
     public Client(RunContext run, String id) {
         this.run = run;
         this.id = id;
         options = new Options(run.plan, id);
-        sessions.add(new Session(run, options, filters));
+        sessions.add(new Session(run, this));
     }
 
     public Session session() {
@@ -94,6 +94,8 @@ public final class Client {
 
     public Client subscribe(String filter, QoS qos) {
         filters.add(new Filter(filter, qos));
+        filters.getLast().identifier =
+                run.plan.chance(id + filter + " identifier", 60) ? 100 * filters.size() : 0;
         want(filters.getLast(), true);
         return this;
     }
@@ -106,17 +108,42 @@ public final class Client {
     }
 
     public boolean canPublish() {
-        return isConnected() && session().outbox.inFlight().size() < window;
+        return (isConnected() || connection != null && options.pipelines)
+                && session().outbox.inFlight().size() < window;
     }
 
     public Published publish(Published message) {
         message.version = options.version;
+        message.origin = connection.deadlines;
+        drawProperties(message);
         message.source =
                 message.qos == QoS.AT_MOST_ONCE
                         ? connection.toString()
                         : id + "/" + sessions.size();
         session().outbox.publish(message, connection);
         return message;
+    }
+
+    private void drawProperties(Published message) {
+        if (options.version.hasProperties()
+                && message.number % 3 == 0
+                && (message.retain || message.matches("data/#"))) {
+            message.addProperties();
+        }
+    }
+
+    /** Makes it acknowledge late, in batches or out of order, if the seed draws that. */
+    public Client sometimesLate() {
+        if (run.plan.has(Feature.LATE_ACKNOWLEDGEMENTS) && run.plan.chance(id + " is late", 60)) {
+            options.acknowledging =
+                    run.plan.pick(
+                            id + " acknowledging",
+                            Options.Acknowledging.LATE,
+                            Options.Acknowledging.BATCHED,
+                            Options.Acknowledging.UNORDERED);
+            options.processingMillis = run.plan.pick(id + " lateness", 100, 1_500, 5_000);
+        }
+        return this;
     }
 
     /** Connects now, and again whenever the connection is lost. */
@@ -141,15 +168,16 @@ public final class Client {
         if (ended != null) {
             connection = null;
             run.trace.add(ended, "ends:", how);
-            Outbox outbox = session().outbox;
-            ended.wasHeldBack = outbox.inFlight().stream().anyMatch(outbox::mayBeRejected);
+
             ended.close(how);
             run.world.in(5 + run.world.upTo(options.reconnectMillisMax), this::connect);
         }
     }
 
     private void connect() {
-        if (connection != null || run.now() < offlineUntil) {
+        if (connection != null
+                || run.now() < offlineUntil
+                || !options.reconnects && !connections.isEmpty()) {
             return;
         }
         // A load balancer notices late that a node is not ready.
@@ -169,8 +197,11 @@ public final class Client {
         connections.add(attempt);
         if (options.hasWill) {
             attempt.will =
-                    run.newMessage("data/will", QoS.EXACTLY_ONCE, run.world.chance(50) ? 1_500 : 8);
+                    run.newMessage(
+                            options.willTopic, options.willQos, run.world.chance(50) ? 1_500 : 8);
             attempt.will.isWill = true;
+            attempt.will.retain = options.retainsWill;
+            drawProperties(attempt.will);
             attempt.will.transmissions = 1;
         }
         run.trace.add(
@@ -180,12 +211,17 @@ public final class Client {
                 options.version,
                 attempt.cleanStart ? "with a clean start" : "to resume",
                 attempt.will == null ? "" : attempt.will);
-        attempt.send(
+        attempt.request(
                 options.connect(
                         id,
                         attempt.cleanStart,
                         run.plan.hasUsers() || options.user.equals(SimAuthService.USER),
-                        attempt.will));
+                        attempt.will),
+                0,
+                null);
+        if (options.pipelines) {
+            resume(attempt, !attempt.cleanStart);
+        }
         run.world.in(
                 options.connectTimeoutMillis,
                 () -> {
@@ -212,7 +248,7 @@ public final class Client {
         Session session = session();
         switch (packet) {
             case Connack connack -> connack(from, connack);
-            case Publish publish -> deliver(from, publish);
+            case Publish publish -> from.inbound.receive(publish);
             case Puback ack ->
                     session.outbox.answered(
                             ack.packetId(),
@@ -228,13 +264,7 @@ public final class Client {
                             ack.reasonString(),
                             from);
             case Pubcomp ack -> session.outbox.completed(ack.packetId(), from);
-            case Pubrel release -> {
-                session.unreleased.remove(release.packetId());
-                finish(
-                        from,
-                        release.packetId(),
-                        new Pubcomp(release.packetId(), ReasonCode.SUCCESS));
-            }
+            case Pubrel release -> from.inbound.release(release.packetId());
             case Suback ack -> {
                 session.subscriptions.answered(ack.packetId(), ack.reasons(), from);
                 run.world.in(1, onSubscribed);
@@ -253,6 +283,7 @@ public final class Client {
     }
 
     private void connack(Connection from, Connack connack) {
+        from.answer(0, connack.reason());
         if (connack.reason().isError()) {
             run.trace.add(
                     from, "is rejected:", connack.reason(), connack.properties().reasonString());
@@ -268,22 +299,28 @@ public final class Client {
         run.trace.add(from, "is accepted, session present:", from.sessionPresent);
         startsOver = false;
         window = Math.min(options.window, connack.properties().receiveMaximum());
-        if (!session().connections.isEmpty()) {
-            Connection former = session().connections.getLast();
-            if (former.end == Connection.End.TAKEOVER) {
-                former.probeFence();
-            }
-            if (!from.sessionPresent) {
-                sessions.add(new Session(run, options, filters));
-            }
+        from.useTopicAliases(
+                Math.min(options.topicAliases, connack.properties().topicAliasMaximum()));
+        if (lastAccepted != null && lastAccepted.end == Connection.End.TAKEOVER) {
+            lastAccepted.probeFence();
         }
-        session().connections.add(from);
-        session().subscriptions.connected(from, options.resubscribes);
-        session().outbox.retransmit(from);
-        onConnected.run();
+        lastAccepted = from;
+        if (!options.pipelines) {
+            resume(from, from.sessionPresent);
+        }
         if (options.keepAliveSeconds > 0) {
             keepAlive(from);
         }
+    }
+
+    private void resume(Connection over, boolean sessionPresent) {
+        if (!sessionPresent && !session().connections.isEmpty()) {
+            sessions.add(new Session(run, this));
+        }
+        session().connections.add(over);
+        session().subscriptions.connected(over, options.resubscribes);
+        session().outbox.retransmit(over);
+        onConnected.run();
     }
 
     private void keepAlive(Connection over) {
@@ -300,75 +337,9 @@ public final class Client {
                 });
     }
 
-    private void deliver(Connection from, Publish publish) {
-        Session session = session();
-        int packetId = publish.packetId();
-        Published message = run.identify(publish.message());
-        boolean isRepeat =
-                publish.qos() == QoS.EXACTLY_ONCE && session.unreleased.contains(packetId);
-        run.trace.add(
-                from,
-                isRepeat ? "ignores" : publish.retain() ? "receives retained" : "receives",
-                message == null ? publish.message() : message,
-                "as",
-                packetId,
-                publish.dup() ? "DUP" : "");
-        if (options.processingMillis == 0 || run.now() > from.busyUntil + 10) {
-            from.busySince = run.now();
-        }
-        if (!isRepeat) {
-            if (message != null) {
-                Delivery delivery =
-                        new Delivery(
-                                message, publish.qos(), publish.retain(), from.number, run.now());
-                delivery.prompt = !publish.dup() && !from.impaired;
-                delivery.busyMillis = run.now() - from.busySince;
-                session.inbox.add(delivery);
-                session.byPacketId.put(packetId, delivery);
-            }
-            if (publish.qos() == QoS.EXACTLY_ONCE) {
-                session.unreleased.add(packetId);
-            }
-            onMessage.accept(publish);
-        }
-        if (publish.qos() == QoS.AT_MOST_ONCE || from.end != null) {
-            return;
-        }
-        from.unacknowledged.add(packetId);
-        if (options.version.hasProperties()
-                && from.unacknowledged.size() > options.receiveMaximum) {
-            run.findings.report(
-                    Check.P8_BOUNDS,
-                    from,
-                    "got more than its Receive Maximum with",
-                    message,
-                    "at",
-                    run.now());
-        }
-        from.busyUntil =
-                Math.max(from.busyUntil, run.now()) + (run.active ? options.processingMillis : 0);
-        run.world.in(from.busyUntil - run.now(), () -> acknowledge(from, publish));
-    }
-
-    private void acknowledge(Connection from, Publish publish) {
-        if (from.end != null) {
-            return;
-        }
-        if (publish.qos() == QoS.EXACTLY_ONCE) {
-            from.send(new Pubrec(publish.packetId(), ReasonCode.SUCCESS));
-        } else if (processor.apply(publish) instanceof Puback ack) {
-            finish(from, publish.packetId(), ack);
-        }
-    }
-
-    /** Also for a processor that acknowledges later. */
+    /** For a processor that acknowledges later. */
     public void finish(Connection from, int packetId, Packet last) {
-        from.unacknowledged.remove(packetId);
-        from.send(last);
-        Delivery delivery = session().byPacketId.get(packetId);
-        if (delivery != null) {
-            delivery.finishedAt = run.now() + (from.impaired ? 10_000 : 0);
-        }
+        from.inbound.finish(packetId, last);
     }
 
     @Override

@@ -6,11 +6,14 @@ import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All clients of a run. */
 public final class Clients {
     private final RunContext run;
     private final List<Client> all = new ArrayList<>();
+
+    private final List<Client> visitors = new ArrayList<>();
 
     public Clients(RunContext run) {
         this.run = run;
@@ -31,6 +34,11 @@ public final class Clients {
         return client;
     }
 
+    /** Clean or persistent, as the seed draws. */
+    public Client either(String id) {
+        return run.plan.chance(id + " is clean", 50) ? clean(id) : persistent(id);
+    }
+
     /** Its session expires within seconds, and it sometimes makes a clean start. */
     public Client expiring(String id) {
         Client client = persistent(id);
@@ -46,6 +54,18 @@ public final class Clients {
         client.options.hasWill = false;
         client.options.undisturbed = true;
         return client;
+    }
+
+    /** A clean client that only its workload connects, and that need not be online at the end. */
+    public Client visitor(String id) {
+        Client client = new Client(run, id);
+        client.options.expirySeconds = 0;
+        visitors.add(client);
+        return client;
+    }
+
+    public List<Client> withVisitors() {
+        return Stream.concat(all.stream(), visitors.stream()).toList();
     }
 
     public List<Client> all() {

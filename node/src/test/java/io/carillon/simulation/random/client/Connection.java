@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.client;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
+import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
 
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Disconnect;
@@ -12,16 +13,21 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimSocket;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to connect: its socket, and how it went. */
@@ -34,6 +40,8 @@ public final class Connection implements SimSocket.Listener {
         RESET,
         /** The link drops everything for some seconds before it is reset. */
         SILENCE,
+        /** The link drops everything, and only the keep-alive reveals that. */
+        VANISH,
         /** The client connects again and leaves this one open. */
         TAKEOVER,
         TIMEOUT,
@@ -63,11 +71,17 @@ public final class Connection implements SimSocket.Listener {
     /** The broker's DISCONNECT or negative CONNACK. */
     public @Nullable ReasonCode reason;
 
-    /** Whether its link was ever slow or stalled. */
-    public boolean impaired;
+    /** Disturbed while its own link is slow or stalled. */
+    public final Timeline link = new Timeline();
 
-    /** Whether a receiver that may be full had yet to accept one of its messages at the end. */
-    public boolean wasHeldBack;
+    public final Deadlines deadlines;
+    public final List<Request> requests = new ArrayList<>();
+
+    /** From then on it has exceeded a limit, for which the broker may close it. */
+    public long overdueAt = NEVER;
+
+    /** The Session Expiry Interval that its DISCONNECT states, or -1. */
+    public int finalExpirySeconds = -1;
 
     /** When the client's next connection was accepted. */
     long replacedAt = NEVER;
@@ -76,9 +90,12 @@ public final class Connection implements SimSocket.Listener {
 
     final Queue<Long> pingedAt = new ArrayDeque<>();
     long heardAt;
-    long busyUntil;
-    long busySince;
-    final Set<Integer> unacknowledged = new HashSet<>();
+    final Inbound inbound;
+
+    /** How many topic aliases it uses for its own messages. */
+    int topicAliases;
+
+    private final Map<Integer, Request> unanswered = new HashMap<>();
 
     private final RunContext run;
     private final Client client;
@@ -102,6 +119,8 @@ public final class Connection implements SimSocket.Listener {
                                                 .allows(Capability.CONNECT_PROBES));
         codec = new ClientCodec(client.options.version, run.world.clock());
         codec.allowTopicAliases(client.options.topicAliases);
+        deadlines = new Deadlines(run, client, this);
+        inbound = new Inbound(run, client, this);
         socket = node.connect(this);
     }
 
@@ -109,8 +128,68 @@ public final class Connection implements SimSocket.Listener {
         return acceptedAt != NEVER;
     }
 
+    public long observedUntil() {
+        return Math.min(endedAt, run.now());
+    }
+
+    /** Its client's next connection that was accepted. */
+    public @Nullable Connection successor() {
+        return client.connections.stream()
+                .skip(number + 1)
+                .filter(Connection::wasAccepted)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Records that its link is bad for that time, and then until the backlog has passed. */
+    public void impair(long millis) {
+        link.disturb(run.now(), run.now() + millis + 2 * SLOT_MILLIS);
+        run.world.in(
+                millis + SLOT_MILLIS,
+                () -> {
+                    if (socket.isCongested()) {
+                        impair(0);
+                    }
+                });
+    }
+
+    public boolean isImpaired() {
+        return !link.isCalm(run.now(), run.now());
+    }
+
+    public Stream<Request> pendingAt(long millis) {
+        return requests.stream().filter(each -> each.sentAt <= millis && each.answeredAt >= millis);
+    }
+
+    /** Whether a receiver that can have been full had yet to accept one of its messages. */
+    public boolean wasHeldBack(long millis) {
+        return pendingAt(millis)
+                .anyMatch(each -> each.message != null && run.mayMeetFullQueue(each.message));
+    }
+
     void send(Packet packet) {
         socket.send(codec.encode(packet));
+    }
+
+    /** The key is the packet identifier, negated if the broker chose it. */
+    Request request(Packet packet, int key, @Nullable Published message) {
+        Request request = new Request(packet.getClass().getSimpleName(), run.now(), message);
+        requests.add(request);
+        unanswered.put(key, request);
+        send(packet);
+        return request;
+    }
+
+    void answer(int key, ReasonCode outcome) {
+        if (unanswered.remove(key) instanceof Request request) {
+            request.answeredAt = run.now();
+            request.reason = outcome;
+        }
+    }
+
+    void useTopicAliases(int count) {
+        topicAliases = count;
+        codec.useTopicAliases(count);
     }
 
     void ping() {
@@ -134,6 +213,9 @@ public final class Connection implements SimSocket.Listener {
                                 how == End.DISCONNECT
                                         ? ReasonCode.SUCCESS
                                         : ReasonCode.DISCONNECT_WITH_WILL,
+                                finalExpirySeconds,
+                                null,
+                                UserProperties.NONE,
                                 null));
                 socket.close();
             }
@@ -143,6 +225,7 @@ public final class Connection implements SimSocket.Listener {
                 socket.blackhole();
                 run.world.in(SILENCE_MILLIS, socket::reset);
             }
+            case VANISH -> socket.blackhole();
             case TAKEOVER -> {}
         }
     }

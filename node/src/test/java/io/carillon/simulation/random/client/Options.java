@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
@@ -22,6 +23,25 @@ public final class Options {
 
     public static final String PASSWORD = "simulated-password";
 
+    /** When a client acknowledges, given its {@link #processingMillis}. */
+    public enum Acknowledging {
+        /** It processes one message after the other. */
+        SERIAL,
+        /** Each message takes that time, however many there are. */
+        LATE,
+        /** All open messages together, at that interval. */
+        BATCHED,
+        /** Each after a random part of that time, as with a thread pool. */
+        UNORDERED
+    }
+
+    public Acknowledging acknowledging = Acknowledging.SERIAL;
+    public int maximumPacketSize = Integer.MAX_VALUE;
+
+    /** Subscribes and publishes without waiting for CONNACK. Not with {@link #losesSessions}. */
+    public boolean pipelines;
+
+    public boolean reconnects = true;
     public String user = "app";
     public MqttVersion version;
     public int expirySeconds = PERSISTENT;
@@ -42,6 +62,9 @@ public final class Options {
     public int connectTimeoutMillis = 25_000;
     public int reconnectMillisMax = 800;
     public boolean hasWill;
+    public String willTopic = "data/will";
+    public QoS willQos;
+    public boolean retainsWill;
     public int willDelaySeconds;
 
     /** Whether its persistent session may end before the run does. */
@@ -50,8 +73,11 @@ public final class Options {
     /** Whether churn and the faults of client links spare it. */
     public boolean undisturbed;
 
-    /** Whether it exceeds limits or loses permissions, for which the broker may disconnect it. */
+    /** Whether it depends on a service that fails, so that it may be delayed or disconnected. */
     public boolean mayBeDisconnected;
+
+    /** Whether the ACL may deny its subscriptions. */
+    public boolean lacksPermissions;
 
     public @Nullable Supplier<SimNode> node;
 
@@ -66,12 +92,13 @@ public final class Options {
                         MqttVersion.V5,
                         MqttVersion.V5);
         keepAliveSeconds = plan.pick(id + " keep-alive", 0, 3, 10, 60, 60);
-        receiveMaximum = plan.pick(id + " receive maximum", 2, 20, 65_535);
+        receiveMaximum = plan.pick(id + " receive maximum", 2, 20, 100, 65_535);
         window = plan.pick(id + " window", 1, 10, 20, 30);
         topicAliases = plan.pick(id + " aliases", 0, 0, 2);
         reusesPacketIds = plan.chance(id + " packet IDs", 50);
         resubscribes = plan.chance(id + " resubscribes", 30);
         willDelaySeconds = plan.pick(id + " will delay", 0, 0, 1, 4);
+        willQos = plan.pick(id + " will QoS", QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE);
     }
 
     public boolean isPersistent() {
@@ -93,9 +120,10 @@ public final class Options {
                 will == null
                         ? null
                         : new Will(
-                                Message.of(Topic.of(will.topic), will.payload()),
+                                Message.of(Topic.of(will.topic), will.payload())
+                                        .with(will.properties),
                                 will.qos,
-                                false,
+                                will.retain,
                                 v5 ? willDelaySeconds : 0,
                                 -1),
                 logsIn ? user : null,
@@ -104,7 +132,7 @@ public final class Options {
                         ? new ConnectProperties(
                                 expirySeconds,
                                 receiveMaximum,
-                                Integer.MAX_VALUE,
+                                maximumPacketSize,
                                 topicAliases,
                                 false,
                                 true,

@@ -1,7 +1,6 @@
 package io.carillon.simulation.random.client;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class Outbox {
     static final int PACKET_IDS = 60_000;
     static final int FENCE_PACKET_ID = 65_535;
-
-    /** After a fault, the broker may take this long to accept messages again. */
-    private static final long RECOVERY_MILLIS = 5_000;
 
     private final RunContext run;
     private final Options options;
@@ -55,7 +51,7 @@ final class Outbox {
         inFlight.forEach(
                 (packetId, message) -> {
                     if (message.isAcknowledged()) {
-                        connection.send(new Pubrel(packetId, ReasonCode.SUCCESS));
+                        release(packetId, connection);
                     } else {
                         transmit(packetId, message, connection);
                     }
@@ -76,17 +72,29 @@ final class Outbox {
                 message.expirySeconds == 0
                         ? Message.NEVER
                         : run.world.clock().millis() + 1_000L * message.expirySeconds;
-        connection.send(
+        int alias =
+                connection.topicAliases == 0
+                        ? 0
+                        : 1 + Math.floorMod(topic.hashCode(), connection.topicAliases);
+        Publish packet =
                 new Publish(
                         new Message(
-                                Topic.of(topic),
-                                message.payload(),
-                                MessageProperties.NONE,
-                                expiresAt),
+                                Topic.of(topic), message.payload(), message.properties, expiresAt),
                         message.qos,
                         message.retain,
                         dup,
-                        packetId));
+                        packetId,
+                        Publish.NO_IDENTIFIERS,
+                        alias);
+        if (message.qos.acknowledged()) {
+            connection.request(packet, packetId, message);
+        } else {
+            connection.send(packet);
+        }
+    }
+
+    private static void release(int packetId, Connection connection) {
+        connection.request(new Pubrel(packetId, ReasonCode.SUCCESS), packetId, null);
     }
 
     /** Handles PUBACK and PUBREC. */
@@ -108,6 +116,8 @@ final class Outbox {
             return;
         }
         run.trace.add(connection, "gets", reason, "for", message, text == null ? "" : text);
+        connection.answer(packetId, reason);
+        message.unmatched = reason == ReasonCode.NO_MATCHING_SUBSCRIBERS;
         if (reason.isError()) {
             message.rejectedAt = run.now();
             run.findings.reach(RareState.PUBLISH_REJECTED);
@@ -119,26 +129,19 @@ final class Outbox {
                         "got a temporary rejection as a reason code:",
                         text);
             }
-            if (!mayBeRejected(message)
-                    && run.timeline.isCalm(message.sentAt - RECOVERY_MILLIS, run.now())) {
-                run.findings.report(
-                        Check.ISOLATION,
-                        message,
-                        "was rejected without a fault or limit:",
-                        reason,
-                        text);
-            }
+
         } else {
             message.acknowledgedAt = run.now();
         }
         if (reason.isError() || qos == QoS.AT_LEAST_ONCE) {
             inFlight.remove(packetId);
         } else {
-            connection.send(new Pubrel(packetId, ReasonCode.SUCCESS));
+            release(packetId, connection);
         }
     }
 
     void completed(int packetId, Connection connection) {
+        connection.answer(packetId, ReasonCode.SUCCESS);
         Published message = inFlight.remove(packetId);
         if (message == null || !message.isAcknowledged()) {
             run.findings.report(
@@ -149,9 +152,5 @@ final class Outbox {
                     "at",
                     run.now());
         }
-    }
-
-    boolean mayBeRejected(Published message) {
-        return message.forbidden || run.limitedFilters.stream().anyMatch(message::matches);
     }
 }

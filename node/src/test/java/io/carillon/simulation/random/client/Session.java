@@ -1,5 +1,7 @@
 package io.carillon.simulation.random.client;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
 import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.RunContext;
@@ -9,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The client's side of one session. */
 public final class Session {
@@ -24,9 +27,36 @@ public final class Session {
     /** The latest message under each packet identifier. */
     final Map<Integer, Delivery> byPacketId = new HashMap<>();
 
-    Session(RunContext run, Options options, List<Filter> filters) {
-        subscriptions = new Subscriptions(run, filters);
-        outbox = new Outbox(run, options);
+    Session(RunContext run, Client client) {
+        subscriptions = new Subscriptions(run, client);
+        outbox = new Outbox(run, client.options);
+    }
+
+    /** When it had got all that was queued for it at that time; never if it ended first. */
+    public long deliveredBy(long queuedAt) {
+        for (Connection each : connections) {
+            long deadline = each.deadlines.deliveredBy(queuedAt);
+            if (deadline != NEVER) {
+                return deadline;
+            }
+        }
+        return NEVER;
+    }
+
+    /** Whether it would have got that if there had been no faults. */
+    public boolean hadTime(long queuedAt) {
+        return connections.stream().anyMatch(each -> each.deadlines.hadTime(queuedAt));
+    }
+
+    public @Nullable Connection connectionAt(long millis) {
+        return connections.stream()
+                .filter(each -> each.acceptedAt < millis && millis < each.endedAt)
+                .findFirst()
+                .orElse(null);
+    }
+
+    public boolean awaitsRelease() {
+        return !unreleased.isEmpty();
     }
 
     public boolean isConnected() {

@@ -4,8 +4,6 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.mqtt.packet.Subscribe;
-import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.simulation.random.history.Check;
@@ -27,6 +25,9 @@ public final class Subscriptions {
         public long cancelledAt = NEVER;
         public long endedAt = NEVER;
 
+        /** Each SUBSCRIBE, of which all but the first repeat it. */
+        public final List<Request> subscribes = new ArrayList<>();
+
         Period(Filter filter, long requestedAt) {
             this.filter = filter;
             this.requestedAt = requestedAt;
@@ -36,23 +37,21 @@ public final class Subscriptions {
     public final List<Period> periods = new ArrayList<>();
 
     private final RunContext run;
-    private final List<Filter> filters;
+    private final Client client;
     private final Map<Filter, Period> current = new IdentityHashMap<>();
     private final Map<Integer, Period> requests = new HashMap<>();
     private int requestCount;
 
-    Subscriptions(RunContext run, List<Filter> filters) {
+    Subscriptions(RunContext run, Client client) {
         this.run = run;
-        this.filters = filters;
+        this.client = client;
     }
 
     /** Whether the message must arrive. */
     public boolean owe(Published message) {
         for (Period period : periods) {
             if (period.filter.qos != QoS.AT_MOST_ONCE
-                    && period.grantedAt < message.sentAt
-                    && (period.cancelledAt == NEVER || message.routedBy() < period.cancelledAt)
-                    && message.matches(period.filter.topics)) {
+                    && covers(period, message, message.routedBy())) {
                 return true;
             }
         }
@@ -62,11 +61,41 @@ public final class Subscriptions {
     /** Whether the message may arrive. */
     public boolean allow(Published message) {
         for (Period period : periods) {
-            if (message.sentAt <= period.endedAt && message.matches(period.filter.topics)) {
+            if (mayCover(period, message)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** The filters that must have matched a message which was routed by that time. */
+    public List<Filter> certain(Published message, long routedBy) {
+        return periods.stream()
+                .filter(each -> covers(each, message, routedBy))
+                .map(each -> each.filter)
+                .toList();
+    }
+
+    /** The filters that can have matched a message which arrived at that time. */
+    public List<Filter> possible(Published message, long arrivedAt) {
+        return periods.stream()
+                .filter(each -> each.requestedAt <= arrivedAt && mayCover(each, message))
+                .map(each -> each.filter)
+                .toList();
+    }
+
+    private boolean covers(Period period, Published message, long routedBy) {
+        return period.grantedAt < message.sentAt
+                && (period.cancelledAt == NEVER || routedBy < period.cancelledAt)
+                && message.bytesMax() < client.options.maximumPacketSize
+                && mayCover(period, message);
+    }
+
+    private boolean mayCover(Period period, Published message) {
+        return message.sentAt <= period.endedAt
+                && message.matches(period.filter.topics)
+                && message.payloadBytes < client.options.maximumPacketSize
+                && !(period.filter.noLocal && message.isFrom(client.id));
     }
 
     boolean areSettled() {
@@ -75,7 +104,7 @@ public final class Subscriptions {
 
     void connected(Connection connection, boolean resubscribes) {
         requests.clear();
-        filters.forEach(filter -> request(filter, connection, resubscribes));
+        client.filters.forEach(filter -> request(filter, connection, resubscribes));
     }
 
     /** Sends what brings the broker in line with what the client wants. */
@@ -89,7 +118,10 @@ public final class Subscriptions {
             period.cancelledAt = Math.min(period.cancelledAt, run.now());
             requests.put(packetId, period);
             run.trace.add(connection, "unsubscribes from", filter.text);
-            connection.send(new Unsubscribe(packetId, List.of(filter.text), UserProperties.NONE));
+            connection.request(
+                    new Unsubscribe(packetId, List.of(filter.text), UserProperties.NONE),
+                    packetId,
+                    null);
         } else if (period == null || period.grantedAt == NEVER || again) {
             if (period == null) {
                 period = new Period(filter, run.now());
@@ -98,8 +130,9 @@ public final class Subscriptions {
             }
             requests.put(packetId, period);
             run.trace.add(connection, "subscribes to", filter.text, "at QoS", filter.qos.ordinal());
-            connection.send(
-                    Subscribe.of(packetId, filter.text, SubscriptionOptions.of(filter.qos)));
+            period.subscribes.add(
+                    connection.request(
+                            filter.subscribe(packetId, client.options.version), packetId, null));
         }
     }
 
@@ -117,6 +150,7 @@ public final class Subscriptions {
             return;
         }
         run.trace.add(connection, "gets", reasons, "for", period.filter.text);
+        connection.answer(packetId, reasons.isEmpty() ? ReasonCode.SUCCESS : reasons.getFirst());
         if (reasons.stream().anyMatch(ReasonCode::isError)) {
             run.world.in(
                     3_000,

@@ -24,7 +24,7 @@ final class ClientFaults {
         return strike(
                 "has a slow link",
                 client -> {
-                    SimSocket socket = impair(client);
+                    SimSocket socket = impair(client, millis);
                     socket.shape(
                             run.any(List.of(20, 300, 1_000)), run.any(List.of(2_500, 100_000)));
                     run.world.in(millis, () -> socket.shape(1, 0));
@@ -35,7 +35,7 @@ final class ClientFaults {
         return strike(
                 "stops reading",
                 client -> {
-                    SimSocket socket = impair(client);
+                    SimSocket socket = impair(client, millis);
                     socket.pauseReading(true);
                     run.world.in(millis, () -> socket.pauseReading(false));
                 });
@@ -77,8 +77,8 @@ final class ClientFaults {
         }
     }
 
-    private static SimSocket impair(Client client) {
-        client.connection().impaired = true;
+    private static SimSocket impair(Client client, long millis) {
+        client.connection().impair(millis);
         return client.connection().socket;
     }
 

@@ -45,7 +45,10 @@ public final class FaultInjector {
                 () -> {
                     nodes.supervise();
                     boolean healthy = isHealthy();
-                    run.health.sample(healthy, this::works);
+                    // A node notices only after a second that its disk has space again.
+                    boolean hasSpace =
+                            run.shortOfSpace.higher(run.now() - Timeline.SLOT_MILLIS) == null;
+                    run.health.sample(healthy && hasSpace, this::works);
                     if (!healthy) {
                         run.timeline.disturb(run.now() - Timeline.SLOT_MILLIS, run.now());
                     }
@@ -117,6 +120,7 @@ public final class FaultInjector {
     }
 
     private boolean inject(Fault fault, SimNode node, long millis) {
+        run.health.injected(fault, node);
         return switch (fault) {
             case CRASH -> nodes.crashUnsynced(node, millis);
             case POWER_LOSS -> run.world.chance(40) && nodes.powerLoss();

@@ -94,7 +94,7 @@ final class NetworkFaults {
         SimNode peer = peerOf(node);
         run.cluster.network().breakConnections(node.number(), peer.number());
         return outages.note(
-                Impact.delay(node, peer),
+                Impact.brokenLink(node, peer),
                 "the link of " + node + " and " + peer + " breaks",
                 1_000);
     }
@@ -114,7 +114,7 @@ final class NetworkFaults {
         }
         return outages.begin(
                 millis < 2_000
-                        ? Impact.delay(node, peer)
+                        ? Impact.brokenLink(node, peer)
                         : new Impact(Impact.Kind.ASYMMETRIC, List.of(node, peer)),
                 "lane " + lane + " of " + node + " to " + peer + " " + kind,
                 millis,

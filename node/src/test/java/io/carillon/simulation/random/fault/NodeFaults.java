@@ -130,7 +130,7 @@ final class NodeFaults {
             run.clockErrorMillis += Math.abs(step);
         }
         return outages.begin(
-                Impact.delay(node),
+                run.plan.nodes() == 1 ? Impact.NONE : Impact.delay(node),
                 node + "'s clock is off by " + step + " ms",
                 outages.drawMillis(),
                 () -> node.stepClock(step),

@@ -12,6 +12,21 @@ public enum Check {
     P7_WILL,
     P8_BOUNDS,
     P9_FAILOVER,
+    /** A will does not follow or overwrite what a later connection of its client publishes. */
+    WILL_ORDER,
+    /** It may do so if the client reconnects before the will is stored. */
+    KNOWN_LATE_WILL(false),
+    /** An MQTT 5.0 resend is overtaken if its rejection was lost with the connection. */
+    KNOWN_UNSEEN_REJECTION(false),
+    /** Subscribers and the retained store may order concurrent writes to one topic differently. */
+    KNOWN_CONCURRENT_RETAINED(false),
+    /** A PUBLISH overtakes its client's preceding SUBSCRIBE. */
+    KNOWN_OVERTAKEN_SUBSCRIBE(false),
+    QOS0_LOSS,
+    /** A response or message is late although nothing stands in its way. */
+    LATENCY,
+    PROPERTIES,
+    JOB_ATTEMPTS,
     PROTOCOL,
     TIMING,
     AUTHORIZATION,
@@ -44,5 +59,23 @@ public enum Check {
 
     Check(boolean enforced) {
         this.enforced = enforced;
+    }
+
+    /** Whether no later event can undo its violation. */
+    public boolean isFinal() {
+        return switch (this) {
+            case P3_SUBSCRIPTION,
+                    P4_ORDER,
+                    P5_DUPLICATE,
+                    P1_SESSION,
+                    QOS0_LOSS,
+                    LATENCY,
+                    PROPERTIES,
+                    JOB_ATTEMPTS,
+                    ISOLATION,
+                    AUTHORIZATION ->
+                    true;
+            default -> false;
+        };
     }
 }

@@ -1,6 +1,10 @@
 package io.carillon.simulation.random.history;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import org.jspecify.annotations.Nullable;
 
 /** One arrival of a message at an application. */
 public final class Delivery {
@@ -21,6 +25,12 @@ public final class Delivery {
      * waited in flight.
      */
     public long busyMillis;
+
+    /** Without its payload; null unless the receiver is an MQTT client. */
+    public @Nullable Publish packet;
+
+    /** When the client sent PUBACK or PUBCOMP. */
+    public long acknowledgedAt = NEVER;
 
     public Delivery(Published message, QoS qos, boolean retained, int connection, long at) {
         this.message = message;

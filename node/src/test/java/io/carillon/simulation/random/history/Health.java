@@ -4,8 +4,10 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
 
 import io.carillon.shard.Shards;
+import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -50,9 +52,11 @@ public final class Health {
     private final RunContext run;
     private final List<Episode> episodes = new ArrayList<>();
     private final Map<SimNode, Timeline> troubled = new IdentityHashMap<>();
+    private final Map<SimNode, Timeline> lossy = new IdentityHashMap<>();
     private final Map<SimNode, Timeline> failed = new IdentityHashMap<>();
     private final Map<Integer, Timeline> unsteady = new HashMap<>();
     private final Map<Integer, Integer> leaders = new HashMap<>();
+    private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
@@ -64,11 +68,24 @@ public final class Health {
         Episode episode = new Episode(impact, run.now());
         if (impact.kind() != Impact.Kind.NONE) {
             episodes.add(episode);
-            if (impact.kind() != Impact.Kind.DELAY) {
+            if (!impact.onlyDelays()) {
                 failover.disturb(run.now(), run.now() + impact.failoverMillis());
             }
         }
         return episode;
+    }
+
+    public void injected(Fault fault, SimNode node) {
+        injections.computeIfAbsent(fault, _ -> new IdentityHashMap<>()).put(node, run.now());
+    }
+
+    /** Whether a node has had that fault, and has not been healthy since. */
+    public boolean isUnderFault(Fault fault) {
+        return injections.getOrDefault(fault, Map.of()).entrySet().stream()
+                .anyMatch(
+                        each ->
+                                troubled(each.getKey()).afterCalm(each.getValue(), AFTERMATH_MILLIS)
+                                        >= run.now());
     }
 
     /** A transfer pauses its shard even if it fails, and for long if its target has failed. */
@@ -102,10 +119,13 @@ public final class Health {
             // One fault can delay the detection of another.
             if (now <= episode.feltUntil + SETTLING_MILLIS || !tolerated && run.plan.nodes() > 1) {
                 nodes.forEach(node -> mark(troubled(node)));
+                if (!isOneDelay() || impact.kind() == Impact.Kind.BROKEN_LINK) {
+                    nodes.forEach(node -> mark(lossy(node)));
+                }
                 if (!isOneDelay()) {
                     nodes.forEach(node -> mark(failed(node)));
                 }
-                if (!tolerated || impact.kind() == Impact.Kind.DELAY || now >= episode.repairedAt) {
+                if (!tolerated || impact.onlyDelays() || now >= episode.repairedAt) {
                     mark(failover);
                 }
             }
@@ -121,7 +141,7 @@ public final class Health {
             int leader = run.cluster.leaderOf(shard);
             if (!Objects.equals(leaders.put(shard, leader), leader)
                     || leader < 0
-                    || !troubled(run.cluster.nodes().get(leader)).isCalm(run.now(), run.now())) {
+                    || !lossy(run.cluster.nodes().get(leader)).isCalm(run.now(), run.now())) {
                 shard(shard).disturb(run.now() - 2 * SLOT_MILLIS, run.now() + SLOT_MILLIS);
             }
         }
@@ -138,7 +158,7 @@ public final class Health {
     }
 
     private boolean isOneDelay() {
-        return episodes.size() == 1 && episodes.getFirst().impact.kind() == Impact.Kind.DELAY;
+        return episodes.size() == 1 && episodes.getFirst().impact.onlyDelays();
     }
 
     /** Whether the recent faults together leave every shard a quorum. */
@@ -161,9 +181,14 @@ public final class Health {
         return episodes.stream().map(each -> each.impact).toList();
     }
 
-    /** When the node may have been slow, or have lost QoS 0 messages. Includes {@link #failed}. */
+    /** When the node may have been slow. Includes {@link #lossy}. */
     public Timeline troubled(SimNode node) {
         return troubled.computeIfAbsent(node, _ -> new Timeline());
+    }
+
+    /** When the node may have lost what is not retransmitted. Includes {@link #failed}. */
+    public Timeline lossy(SimNode node) {
+        return lossy.computeIfAbsent(node, _ -> new Timeline());
     }
 
     /** When the node may have rejected or disconnected its clients. */
@@ -176,7 +201,7 @@ public final class Health {
         return failover;
     }
 
-    /** When the client's shard changed its leader, or had a troubled one. */
+    /** When the client's shard changed its leader, or had a lossy one. */
     public Timeline shardOf(String clientId) {
         return shard(Shards.number(clientId, run.plan.shards()));
     }

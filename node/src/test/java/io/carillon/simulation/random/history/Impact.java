@@ -11,6 +11,8 @@ public record Impact(Kind kind, List<SimNode> nodes) {
         NONE,
         /** Everything may be slow, but no client is disconnected or rejected. */
         DELAY,
+        /** The same, and QoS 0 messages between the nodes may be lost. */
+        BROKEN_LINK,
         /** The nodes may lose their clients. The others serve again within five seconds (P9). */
         FAILURE,
         /** The same, but TCP may need as long again to resume after the repair. */
@@ -24,12 +26,20 @@ public record Impact(Kind kind, List<SimNode> nodes) {
     public static final Impact NONE = new Impact(Kind.NONE, List.of());
     public static final Impact OUTAGE = new Impact(Kind.OUTAGE, List.of());
 
-    public static Impact delay(SimNode... nodes) {
-        return new Impact(Kind.DELAY, List.of(nodes));
+    public static Impact delay(SimNode node) {
+        return new Impact(Kind.DELAY, List.of(node));
+    }
+
+    public static Impact brokenLink(SimNode node, SimNode peer) {
+        return new Impact(Kind.BROKEN_LINK, List.of(node, peer));
     }
 
     public static Impact failure(SimNode node) {
         return new Impact(Kind.FAILURE, List.of(node));
+    }
+
+    boolean onlyDelays() {
+        return kind == Kind.DELAY || kind == Kind.BROKEN_LINK;
     }
 
     /** How long the clients of other nodes may have to wait. */

@@ -37,6 +37,10 @@ public final class Inbox {
         return live.getOrDefault(message.number, List.of());
     }
 
+    public long arrivalOf(Published message) {
+        return has(message) ? of(message).getFirst().at : NEVER;
+    }
+
     public boolean has(Published message) {
         return live.containsKey(message.number);
     }

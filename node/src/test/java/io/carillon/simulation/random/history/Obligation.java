@@ -2,6 +2,34 @@ package io.carillon.simulation.random.history;
 
 /** Something that the broker owes many times in a run. Each instance is judged or excused. */
 public enum Obligation {
+    DELIVERY(Check.P1_LOSS),
+    QOS0_DELIVERY(Check.QOS0_LOSS),
+    CLEAN_GROUP_DELIVERY(Check.P1_LOSS),
+    /** Of a message that was sent before CONNACK, or requested before SUBACK. */
+    PIPELINED_DELIVERY(Check.P1_LOSS),
+    PROMPT_DELIVERY(Check.LATENCY),
+    PROMPT_RESPONSE(Check.LATENCY),
+    ORDER(Check.P4_ORDER),
+    RESEND_ORDER(Check.P4_ORDER),
+    BOUNDED_REPEATS(Check.P5_DUPLICATE),
+    /** For each second of each connection. */
+    NO_DISCONNECT(Check.ISOLATION),
+    NO_REJECTION(Check.ISOLATION),
+    PROPERTIES(Check.PROPERTIES),
+    SUBSCRIPTION_OPTIONS(Check.P3_SUBSCRIPTION),
+    MESSAGE_EXPIRY(Check.TIMING),
+    SESSION_KEPT(Check.P1_SESSION),
+    SESSION_EXPIRY(Check.P1_SESSION),
+    RETAINED_REPLAY(Check.P6_RETAINED),
+    LAST_VALUE(Check.P6_RETAINED),
+    WILL(Check.P7_WILL),
+    DELAYED_WILL(Check.P7_WILL),
+    NO_WILL_AFTER_DISCONNECT(Check.P7_WILL),
+    NO_WILL_AFTER_RESUMPTION(Check.P7_WILL),
+    WILL_ORDER(Check.WILL_ORDER),
+    JOB_FINISHED_ONCE(Check.P5_DUPLICATE),
+    JOB_ATTEMPTS(Check.JOB_ATTEMPTS),
+    PRESENCE(Check.PRESENCE),
     FAILOVER(Check.P9_FAILOVER),
     RECOVERY(Check.LIVENESS);
 

@@ -2,10 +2,12 @@ package io.carillon.simulation.random.history;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** A message, and what its publisher learned about it. Its payload begins with its number. */
 public final class Published {
@@ -17,6 +19,14 @@ public final class Published {
 
     /** Messages of one source, topic and QoS are ordered. */
     public String source = "";
+
+    /** Null for a will. */
+    public @Nullable Origin origin;
+
+    public MessageProperties properties = MessageProperties.NONE;
+
+    /** Whether its acknowledgement reported that no subscription matched. */
+    public boolean unmatched;
 
     public MqttVersion version = MqttVersion.V5;
     public boolean retain;
@@ -43,6 +53,21 @@ public final class Published {
         byte[] payload = new byte[payloadBytes];
         Arrays.fill(payload, (byte) number);
         return payloadBytes == 0 ? payload : ByteBuffer.wrap(payload).putInt(number).array();
+    }
+
+    /** Adds a content type, a response topic, correlation data and a repeated user property. */
+    public void addProperties() {
+        byte[] encoded = {0x03, 0, 1, 'c', 0x08, 0, 1, 'r', 0x09, 0, 2, 0, (byte) number};
+        properties = MessageProperties.of(encoded).plus("k", "m" + number).plus("k", "a");
+    }
+
+    public boolean isFrom(String clientId) {
+        return origin != null && origin.clientId().equals(clientId);
+    }
+
+    /** When the broker had accepted it, which at QoS 0 only its connection shows. */
+    public long acceptedBy() {
+        return qos.acknowledged() || origin == null ? acknowledgedAt : origin.handledBy(sentAt);
     }
 
     /** An upper bound of what it counts in a queue, with its topic and properties. */

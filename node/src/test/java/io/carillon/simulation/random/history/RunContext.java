@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public final class RunContext {
     /** The filters of receivers that can fill up and then reject messages. */
     public final List<String> limitedFilters = new ArrayList<>();
 
+    /** The same for receivers with a model: whether one can have been full for a message. */
+    public final List<Predicate<Published>> limitedQueues = new ArrayList<>();
+
     /** The times at which some shard had no quorum with free space, and so rejected messages. */
     public final NavigableSet<Long> shortOfSpace = new TreeSet<>();
 
@@ -62,6 +66,8 @@ public final class RunContext {
 
     /** While true, clients publish, come and go. */
     public boolean active;
+
+    public long activeUntil = NEVER;
 
     /** The sum of all clock steps: how wrong a deadline may be. */
     public long clockErrorMillis;
@@ -156,6 +162,15 @@ public final class RunContext {
     public Published newMessage(String topic, QoS qos, int payloadBytes) {
         messages.add(new Published(messages.size(), topic, qos, payloadBytes, now()));
         return messages.getLast();
+    }
+
+    public boolean mayHaveExpired(Published message, long by) {
+        return message.expirySeconds > 0 && message.earliestExpiry() - health.clockError(by) <= by;
+    }
+
+    public boolean mayMeetFullQueue(Published message) {
+        return limitedFilters.stream().anyMatch(message::matches)
+                || limitedQueues.stream().anyMatch(each -> each.test(message));
     }
 
     /** The message that was published as this one; null if it has no number. */

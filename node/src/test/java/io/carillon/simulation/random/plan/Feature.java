@@ -17,6 +17,14 @@ public enum Feature {
     LARGE_PAYLOADS(15, 1),
     MESSAGE_EXPIRY(25, 1),
     WILLS(50, 1),
+    /** Devices that report their status by a retained will. Some never return. */
+    DEVICE_STATUS(35, 1),
+    /** Late, batched and out-of-order acknowledgements. */
+    LATE_ACKNOWLEDGEMENTS(40, 1),
+    /** Clients that wait neither for CONNACK nor for SUBACK. */
+    PIPELINING(30, 1),
+    /** Subscribers at QoS 0, with No Local, and with a Maximum Packet Size. */
+    SUBSCRIPTION_OPTIONS(40, 1),
     RETAINED(40, 1),
     SHARED_GROUPS(35, 1),
     SMALL_QUEUES(30, 2),

@@ -64,6 +64,14 @@ public final class Settings {
         return !version.hasProperties() || has(DISCONNECT_ON_REJECTION);
     }
 
+    public int number(String key, int otherwise) {
+        return has(key) ? Integer.parseInt(values.get(key)) : otherwise;
+    }
+
+    public boolean pacesByAcknowledgements() {
+        return Boolean.parseBoolean(values.get("listeners.tcp.paceByAcknowledgements"));
+    }
+
     @SafeVarargs
     public final <T> T draw(String key, T... choices) {
         return set(key, choices[plan.between(key, 0, choices.length - 1)]);

@@ -4,6 +4,7 @@ import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.List;
 
 /** Clients leave in every way, stay offline for a while, and take their own sessions over. */
@@ -26,11 +27,14 @@ public final class Churn implements Workload {
     @Override
     public void start() {
         run.repeat(
-                run.plan.pick("churn", 300, 1_000, 2_000),
+                // Most connections should outlast the deadlines of a single fault.
+                run.plan.has(Feature.SINGLE_FAULTS)
+                        ? 2_500
+                        : run.plan.pick("churn", 300, 1_000, 2_000),
                 () -> clients.anyVictim().ifPresent(this::leave));
         // A gateway restarts, and its clients return before their old connections time out.
         run.repeat(
-                15_000,
+                run.plan.has(Feature.SINGLE_FAULTS) ? 40_000 : 15_000,
                 () -> {
                     for (int i = 0; i < 8; i++) {
                         run.world.in(

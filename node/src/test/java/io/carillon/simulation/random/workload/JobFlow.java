@@ -17,7 +17,6 @@ import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
-import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
 import java.util.ArrayList;
@@ -125,7 +124,8 @@ public final class JobFlow implements Workload {
         if (!started.has(job)
                 && job.mustArrive()
                 && !job.topic.equals(POSTPONED)
-                && !run.plan.has(Fault.LEADER_TRANSFER)
+                && run.health.wereAllShardsSteady(
+                        job.sentAt - ConnectionCheck.AFTERMATH_MILLIS, run.now())
                 && run.timeline.isCalm(job.sentAt - ConnectionCheck.AFTERMATH_MILLIS, run.now())) {
             run.findings.report(Check.JOB_FLOW, "no worker has started", job, "at", run.now());
         }

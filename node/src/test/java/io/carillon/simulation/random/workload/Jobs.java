@@ -8,10 +8,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.DeadLetterQueues;
-import io.carillon.shard.Shards;
 import io.carillon.simulation.random.check.Baseline;
-import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.JobAttempts;
 import io.carillon.simulation.random.check.QueueModel;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
@@ -23,15 +22,11 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
-import io.carillon.simulation.random.history.Timeline;
-import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Settings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -49,15 +44,13 @@ public final class Jobs implements Workload {
     private final QueueModel queue;
     private final List<Client> workers = new ArrayList<>();
     private final Inbox finished = new Inbox();
-    private final Map<Integer, Connection> finishedBy = new HashMap<>();
+    private final JobAttempts attempts;
     private final Set<Integer> failed = new HashSet<>();
     private final Inbox started = new Inbox();
     private final Set<Published> deadLetters = new HashSet<>();
     private final Growth growth;
     private final List<String> partitions;
     private final boolean sticky;
-    private List<Integer> leaders = List.of();
-    private long ledSince;
 
     public Jobs(RunContext run, Clients clients) {
         this.run = run;
@@ -92,7 +85,10 @@ public final class Jobs implements Workload {
                 drops
                         ? new QueueModel(capacity, Long.MAX_VALUE, false, false, !sticky)
                         : QueueModel.LOSSLESS;
-        run.limitedFilters.addAll(filters.each());
+        if (!drops && !source.isStream()) {
+            QueueModel.limit(run, capacity, Long.MAX_VALUE, finished, filters::matches);
+        }
+        attempts = new JobAttempts(run, workers, partitions, deliveriesMax);
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
             Client worker =
                     clients.clean("worker" + i)
@@ -100,7 +96,7 @@ public final class Jobs implements Workload {
                                     "$share/jobs/" + source.filters().covering(),
                                     QoS.AT_LEAST_ONCE);
             worker.options.processingMillis = run.plan.pick(worker + " processing", 0, 20, 200);
-            worker.options.mayBeDisconnected = true;
+            worker.onMessage = job -> attempts.received(worker, job);
             worker.processor = job -> work(worker, job);
             workers.add(worker);
         }
@@ -111,75 +107,50 @@ public final class Jobs implements Workload {
         if (job != null) {
             started.add(new Delivery(job, job.qos, false, 0, run.now()));
         }
-        if (job != null && run.active && job.number % 60 == 0) {
+        if (job != null && run.active && job.number % 40 == 0) {
             failed.add(job.number);
             run.trace.add(worker, "fails at", job);
             return switch (run.world.upTo(worker.options.version.hasProperties() ? 4 : 2)) {
-                case 0 -> null;
+                case 0 -> {
+                    Connection connection = worker.connection();
+                    connection.overdueAt =
+                            Math.min(
+                                    connection.overdueAt,
+                                    connection.link.disturbedSince(run.now()) + 4_000);
+                    yield null;
+                }
                 case 1 -> {
                     worker.disconnect(Connection.End.RESET);
                     yield null;
                 }
-                case 2 -> new Puback(packet.packetId(), ReasonCode.UNSPECIFIED_ERROR);
-                default ->
-                        new Puback(
-                                packet.packetId(),
-                                ReasonCode.UNSPECIFIED_ERROR,
-                                null,
-                                UserProperties.of("retry-after", "1"));
+                case 2 -> {
+                    attempts.answered(packet, JobAttempts.Outcome.REJECTED);
+                    yield new Puback(packet.packetId(), ReasonCode.UNSPECIFIED_ERROR);
+                }
+                default -> {
+                    attempts.answered(packet, JobAttempts.Outcome.POSTPONED);
+                    yield new Puback(
+                            packet.packetId(),
+                            ReasonCode.UNSPECIFIED_ERROR,
+                            null,
+                            UserProperties.of(
+                                    "retry-after",
+                                    String.valueOf(JobAttempts.RETRY_MILLIS / 1_000)));
+                }
             };
         }
         if (job != null) {
             Delivery delivery = new Delivery(job, job.qos, false, 0, run.now());
-            delivery.finishedAt += worker.connection().impaired ? 10_000 : 0;
+            delivery.finishedAt += worker.connection().isImpaired() ? 10_000 : 0;
             finished.add(delivery);
-            checkOnce(job, worker.connection());
+            attempts.answered(packet, JobAttempts.Outcome.FINISHED);
         }
         return new Puback(packet.packetId());
     }
 
-    /** Any change of the leader, also for balance, redelivers the jobs in flight. */
-    private long ledSince() {
-        List<Integer> current =
-                partitions.stream()
-                        .map(id -> run.cluster.leaderOf(Shards.number(id, run.plan.shards())))
-                        .toList();
-        if (!current.equals(leaders)) {
-            leaders = current;
-            ledSince = run.now();
-        }
-        return ledSince;
-    }
-
-    /** A finished job returns only if its acknowledgement may have been lost. */
-    private void checkOnce(Published job, Connection worker) {
-        Connection former = finishedBy.put(job.number, worker);
-        if (former == null
-                || former.impaired
-                || job.transmissions > 1
-                || job.sentAt < run.fullGuaranteesFrom
-                || ledSince() >= job.sentAt
-                || run.plan.has(Fault.LEADER_TRANSFER)) {
-            return;
-        }
-        long finishedAt = finished.of(job).reversed().get(1).at;
-        if (!worker.impaired
-                && former.endedAt > finishedAt + 1_000
-                && run.timeline.isCalm(job.sentAt - ConnectionCheck.AFTERMATH_MILLIS, run.now())) {
-            run.findings.report(
-                    Check.P5_DUPLICATE,
-                    "two workers finished",
-                    job,
-                    "at",
-                    finishedAt,
-                    "and",
-                    run.now());
-        }
-    }
-
     @Override
     public void start() {
-        run.every(Timeline.SLOT_MILLIS, this::ledSince);
+
         run.every(7_000, () -> partitions.forEach(this::replayDeadLetters));
         if (!source.isStream()) {
             growth.start();
@@ -209,6 +180,7 @@ public final class Jobs implements Workload {
                                 run.findings.reach(RareState.DEAD_LETTER);
                                 // A newer one would return without having been recorded.
                                 long end = letters.getLast().entry().seq() + 1;
+                                attempts.replayBegins();
                                 run.onLeader(
                                                 id,
                                                 shards ->
@@ -239,7 +211,7 @@ public final class Jobs implements Workload {
                                 .filter(
                                         each ->
                                                 each.wasAccepted()
-                                                        && (each.impaired || each.end != null)
+                                                        && (each.isImpaired() || each.end != null)
                                                         && each.endedAt + Connection.SILENCE_MILLIS
                                                                 >= job.sentAt)
                                 .count()
@@ -270,7 +242,12 @@ public final class Jobs implements Workload {
                                             && !deadLetters.contains(job)
                                             && !expiredAtItsWorker(job));
         }
+        attempts.check(findings);
+        // A job that has failed, or waits behind one of its key, may expire before it is finished.
+
         check.noLoss(
-                job -> filters.matches(job) && job.expirySeconds == 0, queue, filters::matches);
+                job -> filters.matches(job) && !run.mayHaveExpired(job, run.now()),
+                queue,
+                filters::matches);
     }
 }

@@ -58,7 +58,12 @@ public final class LimitedQueues implements Workload {
             client.options.processingMillis = run.plan.pick(client + " processing", 0, 30, 200);
             String filter = Workload.drawFilter(run.plan, client.id);
             subscribers.add(client.subscribe(filter, Workload.drawQos(run.plan, client.id)));
-            run.limitedFilters.add(filter);
+            QueueModel.limit(
+                    run,
+                    messagesMax,
+                    bytesMax,
+                    client.session().inbox,
+                    message -> message.matches(filter));
         }
     }
 

@@ -57,12 +57,14 @@ public final class Permissions implements Workload {
             tenants.addAll(List.of(clients.persistent("tenant1"), clients.clean("tenant2")));
             for (Client tenant : tenants) {
                 tenant.options.user = "tenant";
+                tenant.options.lacksPermissions = true;
                 tenant.options.processingMillis = run.plan.pick(tenant + " processing", 0, 100);
                 QoS qos = Workload.drawQos(run.plan, tenant.id);
                 tenant.subscribe("data/0", qos).subscribe("data/1", qos);
             }
             intruder = clients.persistent("intruder");
             intruder.options.user = "intruder";
+            intruder.options.lacksPermissions = true;
             Stream.of("data/#", "$share/g/data/+", "$share/jobs/data/+", "$stream/history/#")
                     .forEach(filter -> intruder.subscribe(filter, QoS.AT_LEAST_ONCE));
         }
@@ -165,9 +167,10 @@ public final class Permissions implements Workload {
             for (Session session : tenant.sessions) {
                 for (Delivery delivery : session.inbox.all()) {
                     long writtenFrom =
-                            tenant.connections.get(delivery.connection).impaired
-                                    ? delivery.message.sentAt
-                                    : delivery.at;
+                            tenant.connections
+                                    .get(delivery.connection)
+                                    .link
+                                    .disturbedSince(delivery.at);
                     if (delivery.message.topic.equals("data/1")
                             && permitted.isCalm(writtenFrom - EFFECT_MILLIS, delivery.at)) {
                         findings.report(
@@ -187,7 +190,7 @@ public final class Permissions implements Workload {
             Predicate<Published> owed =
                     message ->
                             tenant.session().subscriptions.owe(message)
-                                    && (keepsAll && message.expirySeconds == 0
+                                    && (keepsAll && !run.mayHaveExpired(message, run.now())
                                             || message.topic.equals("data/0"));
             DeliveryCheck check =
                     new DeliveryCheck(run, findings, tenant.id, tenant.session().inbox);

@@ -24,6 +24,8 @@ public final class Publishers implements Workload {
                     run.plan.has(Feature.CLEAN_SESSIONS) && run.plan.chance(id + " clean", 30)
                             ? clients.clean(id)
                             : clients.persistent(id));
+            publishers.getLast().options.pipelines =
+                    run.plan.has(Feature.PIPELINING) && run.plan.chance(id + " pipelines", 50);
         }
         if (run.plan.has(Feature.DELAYED)) {
             run.settings.set("delayed.enabled", true);
@@ -79,7 +81,7 @@ public final class Publishers implements Workload {
         if (run.plan.has(Feature.MESSAGE_EXPIRY)
                 && publisher.options.version.hasProperties()
                 && world.chance(40)) {
-            message.expirySeconds = 1 + world.upTo(10);
+            message.expirySeconds = world.chance(25) ? 3_600 : 1 + world.upTo(10);
         }
         publisher.publish(message);
     }

@@ -51,7 +51,7 @@ public final class RemoteDevice implements Workload {
         narrowed = connection;
         narrowedAt = run.now();
         run.trace.add("FAULT", connection, "has a narrow link");
-        connection.impaired = true;
+        connection.impair(NARROW_MILLIS);
         connection.slowestPingMillis = 0;
         connection.socket.shape(1_000, 300);
         run.world.in(NARROW_MILLIS, () -> connection.socket.shape(1, 0));

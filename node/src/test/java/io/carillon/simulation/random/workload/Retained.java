@@ -1,25 +1,32 @@
 package io.carillon.simulation.random.workload;
 
-import static io.carillon.simulation.random.history.Timeline.NEVER;
-
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.QueueModel;
+import io.carillon.simulation.random.check.RetainedCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Session;
-import io.carillon.simulation.random.client.Subscriptions;
 import io.carillon.simulation.random.history.Check;
-import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** P6: every subscription, on any node, gets the latest retained message of each topic. */
 public final class Retained implements Workload {
@@ -32,6 +39,12 @@ public final class Retained implements Workload {
     private final List<Client> readers = new ArrayList<>();
     private final List<Client> witnesses = new ArrayList<>();
     private final List<Published> written = new ArrayList<>();
+    private final Map<String, List<Published>> writes = new LinkedHashMap<>();
+    private final Client installer;
+    private final List<Client> mirrors = new ArrayList<>();
+
+    /** What each session received last on each topic; empty once the topic was cleared. */
+    private final Map<Session, Map<String, Optional<Published>>> values = new IdentityHashMap<>();
 
     public Retained(RunContext run, Clients clients) {
         this.run = run;
@@ -44,6 +57,12 @@ public final class Retained implements Workload {
         readers.add(
                 clients.persistent("reader2")
                         .subscribe(drawFilter("reader2"), Workload.drawQos(run.plan, "reader2")));
+        readers.getLast().sometimesLate();
+        installer = clients.observer("installer");
+        addMirror(clients.clean("mirror1"), RetainHandling.ALWAYS);
+        addMirror(
+                clients.persistent("mirror2"),
+                run.plan.pick("retain handling", RetainHandling.values()));
         if (run.plan.has(Feature.OWN_FILTERS)) {
             Client owner =
                     run.plan.chance("clean owner", 60)
@@ -55,12 +74,61 @@ public final class Retained implements Workload {
         }
     }
 
+    /** It stays subscribed, and sometimes repeats its SUBSCRIBE. */
+    private void addMirror(Client mirror, RetainHandling handling) {
+        mirror.subscribe("+/state/+", Workload.drawQos(run.plan, mirror.id));
+        if (handling != RetainHandling.ALWAYS) {
+            mirror.options.version = MqttVersion.V5;
+            mirror.filters.getFirst().retainHandling = handling;
+            mirror.filters.getFirst().retainAsPublished = handling == RetainHandling.NEVER;
+        }
+        trackValues(mirror);
+        mirrors.add(mirror);
+    }
+
+    private void trackValues(Client client) {
+        client.onMessage =
+                publish ->
+                        values.computeIfAbsent(client.session(), _ -> new HashMap<>())
+                                .put(
+                                        publish.message().topic().name(),
+                                        Optional.ofNullable(run.identify(publish.message())));
+    }
+
+    private Optional<Published> valueAt(Client client, String topic) {
+        return values.getOrDefault(client.session(), Map.of())
+                .getOrDefault(topic, Optional.empty());
+    }
+
     private String drawFilter(String reader) {
         return run.plan.pick(reader + " filter", "data/state/#", "+/state/+", "data/state/1");
     }
 
     @Override
     public void start() {
+        // Enough topics for a replay to take several pages and windows.
+        int catalog = run.plan.pick("retained catalog", 5, 5, 30, 30, 150);
+        run.repeat(
+                50,
+                () -> {
+                    while (writes.size() < catalog && installer.canPublish()) {
+                        write(installer, "config/state/" + writes.size(), 20);
+                    }
+                });
+        run.repeat(
+                4_000,
+                () -> {
+                    if (installer.canPublish()) {
+                        write(
+                                installer,
+                                run.world.chance(50)
+                                        ? run.any(TOPICS)
+                                        : "config/state/" + run.world.upTo(catalog),
+                                run.any(List.of(0, 8, 8, 2_000)));
+                    }
+                });
+        mirrors.forEach(
+                mirror -> run.repeat(12_000, () -> mirror.want(mirror.filters.getFirst(), true)));
         Runnable update =
                 () -> {
                     // It moves on, so that no later write hides a wrong value.
@@ -104,10 +172,21 @@ public final class Retained implements Workload {
     }
 
     private Published write(String topic, int bytes) {
+        written.add(write(writer, topic, bytes));
+        return written.getLast();
+    }
+
+    private Published write(Client author, String topic, int bytes) {
         Published message = run.newMessage(topic, QoS.of(1 + run.world.upTo(2)), bytes);
         message.retain = true;
-        written.add(message);
-        return writer.publish(message);
+        if (run.plan.has(Feature.MESSAGE_EXPIRY)
+                && author.options.version.hasProperties()
+                && bytes > 0
+                && run.world.chance(15)) {
+            message.expirySeconds = 8;
+        }
+        writes.computeIfAbsent(topic, _ -> new ArrayList<>()).add(message);
+        return author.publish(message);
     }
 
     @Override
@@ -116,126 +195,82 @@ public final class Retained implements Workload {
         for (SimNode node : run.nodes) {
             Client witness =
                     clients.clean("witness" + node.number())
-                            .subscribe("data/state/+", QoS.AT_LEAST_ONCE);
+                            .subscribe("+/state/+", QoS.AT_LEAST_ONCE);
             witness.options.node = () -> node;
+            trackValues(witness);
             witness.goOnline();
             witnesses.add(witness);
         }
         readers.addAll(witnesses);
+        readers.addAll(mirrors);
     }
 
     @Override
     public void check(Findings findings) {
         for (Client reader : readers) {
-            for (Session session : reader.sessions) {
-                session.subscriptions.periods.forEach(
-                        period -> checkReplay(findings, reader, session, period));
-            }
+            reader.sessions.forEach(
+                    session -> new RetainedCheck(run, findings, writes, reader, session).check());
+            DeliveryCheck.subscriber(run, findings, reader, QueueModel.LOSSLESS);
         }
-        for (String topic : TOPICS) {
-            List<Optional<Published>> values =
-                    witnesses.stream()
-                            .map(
-                                    witness ->
-                                            witness.session().inbox.all().stream()
-                                                    .map(each -> each.message)
-                                                    .filter(each -> each.topic.equals(topic))
-                                                    .reduce((_, last) -> last))
-                            .distinct()
-                            .toList();
-            if (values.size() > 1) {
-                findings.report(Check.P6_RETAINED, "nodes disagree:", values);
-            }
-        }
+        writes.forEach((topic, all) -> checkLastValue(findings, topic, all));
     }
 
-    private void checkReplay(
-            Findings findings, Client reader, Session session, Subscriptions.Period period) {
-        boolean hadTime =
-                period.cancelledAt == NEVER && session.isConnected()
-                        || session.connections.stream()
-                                .anyMatch(
-                                        each ->
-                                                !each.impaired
-                                                        && run.timeline.afterCalm(
-                                                                        Math.max(
-                                                                                period.grantedAt,
-                                                                                each.acceptedAt),
-                                                                        5_000)
-                                                                < Math.min(
-                                                                        each.endedAt,
-                                                                        period.cancelledAt));
-        boolean resumes =
-                !reader.options.isPersistent() || period.requestedAt >= run.fullGuaranteesFrom;
-        for (String topic : TOPICS) {
-            if (!Published.matches(period.filter.topics, topic)) {
-                continue;
-            }
-            List<Published> stored =
-                    written.stream()
-                            .filter(
-                                    each ->
-                                            each.topic.equals(topic)
-                                                    && each.acknowledgedAt < period.requestedAt)
-                            .toList();
-            Predicate<Published> isCurrent =
-                    message ->
-                            message.topic.equals(topic)
-                                    && stored.stream().noneMatch(other -> replaces(other, message));
-            List<Delivery> got =
-                    session.inbox.all().stream()
-                            .filter(
-                                    each ->
-                                            each.at >= period.requestedAt
-                                                    && each.message.topic.equals(topic))
-                            .toList();
-            // A later period may still get what an earlier one queued.
-            if (period.equals(session.subscriptions.periods.getFirst())) {
-                got.stream()
-                        .filter(each -> each.retained && !isCurrent.test(each.message))
-                        .forEach(
+    private void checkLastValue(Findings findings, String topic, List<Published> all) {
+        List<Published> last =
+                all.stream()
+                        .filter(
                                 each ->
-                                        findings.report(
-                                                Check.P6_RETAINED,
-                                                reader,
-                                                "got",
-                                                each.message,
-                                                "instead of",
-                                                stored.getLast()));
-            }
-            boolean mayBeCleared =
-                    written.stream()
-                            .anyMatch(
-                                    each ->
-                                            each.payloadBytes == 0
-                                                    && each.sentAt <= period.endedAt
-                                                    && isCurrent.test(each));
-            if (hadTime
-                    && resumes
-                    && !stored.isEmpty()
-                    && !mayBeCleared
-                    && got.stream().noneMatch(each -> isCurrent.test(each.message))) {
-                findings.report(
-                        Check.P6_RETAINED,
-                        reader,
-                        "subscribed at",
-                        period.requestedAt,
-                        "and did not get",
-                        stored.getLast());
-            }
+                                        all.stream()
+                                                .noneMatch(
+                                                        other ->
+                                                                other.isAcknowledged()
+                                                                        && RetainedCheck.replaces(
+                                                                                other, each)))
+                        .toList();
+        if (last.stream().anyMatch(each -> each.expirySeconds > 0)) {
+            return;
         }
-    }
-
-    /** Messages of different QoS that are in flight together have no order. */
-    private static boolean replaces(Published newer, Published older) {
-        return newer.number > older.number
-                && (newer.qos == older.qos && newer.source.equals(older.source)
-                        || older.acknowledgedAt < newer.sentAt);
+        List<Optional<Published>> stored =
+                witnesses.stream().map(each -> valueAt(each, topic)).distinct().toList();
+        if (stored.size() > 1) {
+            findings.report(Check.P6_RETAINED, "nodes disagree:", stored);
+        }
+        for (Client mirror : mirrors) {
+            findings.owe(Obligation.LAST_VALUE)
+                    // The publisher knows that only some receivers may have such a message.
+                    .unless(
+                            last.stream().anyMatch(each -> !each.isAcknowledged()),
+                            Excuse.CLIENT_LINK)
+                    .unlessKnown(
+                            last.size() > 1
+                                    && Stream.of(valueAt(mirror, topic), stored.getFirst())
+                                            .allMatch(
+                                                    value ->
+                                                            last.stream()
+                                                                    .anyMatch(
+                                                                            each ->
+                                                                                    value.map(
+                                                                                                    each
+                                                                                                            ::equals)
+                                                                                            .orElse(
+                                                                                                    each.payloadBytes
+                                                                                                            == 0))),
+                            Check.KNOWN_CONCURRENT_RETAINED)
+                    .require(
+                            valueAt(mirror, topic).equals(stored.getFirst()),
+                            mirror,
+                            "ends with",
+                            valueAt(mirror, topic),
+                            "but",
+                            stored.getFirst(),
+                            "is retained, of",
+                            last);
+        }
     }
 
     @Override
     public void cleanUp() {
-        for (String topic : TOPICS) {
+        for (String topic : List.copyOf(writes.keySet())) {
             if (run.world.passUntil(30_000, writer::canPublish)) {
                 run.world.passUntil(30_000, write(topic, 0)::isAcknowledged);
             }

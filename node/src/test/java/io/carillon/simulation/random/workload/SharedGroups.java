@@ -1,18 +1,28 @@
 package io.carillon.simulation.random.workload;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.GroupModel;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Session;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** A shared group gets each message, and at QoS 2 only one member does. */
@@ -35,6 +45,7 @@ public final class SharedGroups implements Workload {
                 member ->
                         member.options.processingMillis =
                                 run.plan.pick(member + " processing", 0, 50, 500));
+        members.forEach(Client::sometimesLate);
         if (run.plan.has(Feature.CLEAN_SESSIONS)) {
             cleanMembers.add(
                     clients.clean("member4")
@@ -57,24 +68,14 @@ public final class SharedGroups implements Workload {
     public void check(Findings findings) {
         check(findings, "group g", members, members.getFirst().session().subscriptions::owe);
         if (!cleanMembers.isEmpty()) {
-            check(
-                    findings,
-                    "group h",
-                    cleanMembers,
-                    message ->
-                            cleanMembers.stream()
-                                            .allMatch(
-                                                    member ->
-                                                            member.session()
-                                                                    .subscriptions
-                                                                    .owe(message))
-                                    && run.timeline.isCalm(
-                                            message.sentAt - ConnectionCheck.AFTERMATH_MILLIS,
-                                            message.routedBy()));
+            new GroupModel(run, cleanMembers)
+                    .checkCleanMembers(
+                            findings, check(findings, "group h", cleanMembers, _ -> false));
         }
     }
 
-    private void check(
+    /** Returns what the members got together. */
+    private Inbox check(
             Findings findings, String name, List<Client> group, Predicate<Published> owed) {
         Inbox all = new Inbox();
         Inbox exactlyOnce = new Inbox();
@@ -88,8 +89,50 @@ public final class SharedGroups implements Workload {
                 .forEach(exactlyOnce::add);
         DeliveryCheck check = new DeliveryCheck(run, findings, name, all);
         check.onlyRequested(message -> message.matches(group.getFirst().filters.getFirst().topics));
-        check.noLoss(owed.and(message -> message.expirySeconds == 0));
+        check.noLoss(owed.and(message -> new GroupModel(run, group).outlivesItsWait(message)));
         new DeliveryCheck(run, findings, name, exactlyOnce)
                 .noDuplicates(group.getFirst().options.isPersistent());
+        checkRepeats(findings, group, all);
+        return all;
+    }
+
+    /** A QoS 1 message repeats only if a connection that got it ended without its PUBACK stored. */
+    private void checkRepeats(Findings findings, List<Client> group, Inbox all) {
+        Map<Published, Integer> finished = new LinkedHashMap<>();
+        for (Client member : group) {
+            for (Session session : member.sessions) {
+                for (Delivery delivery : session.inbox.all()) {
+                    Connection connection = member.connections.get(delivery.connection);
+                    if (delivery.retained) {
+                        findings.report(
+                                Check.P6_RETAINED,
+                                connection,
+                                "is in a group, but got",
+                                delivery.message,
+                                "as retained");
+                    } else if (!delivery.qos.acknowledged()
+                            || connection.deadlines.deliveredBy(delivery.acknowledgedAt) != NEVER) {
+                        finished.merge(delivery.message, 1, Integer::sum);
+                    }
+                }
+            }
+        }
+        finished.forEach(
+                (message, count) ->
+                        findings.owe(Obligation.BOUNDED_REPEATS)
+                                .unless(
+                                        message.sentAt < run.fullGuaranteesFrom,
+                                        Excuse.FEATURE_LEVEL)
+                                .unless(
+                                        !run.health.wereAllShardsSteady(
+                                                message.sentAt, all.of(message).getLast().at),
+                                        Excuse.LEADER_CHANGE)
+                                .require(
+                                        count <= message.transmissions,
+                                        group,
+                                        "finished",
+                                        message,
+                                        count,
+                                        "times"));
     }
 }

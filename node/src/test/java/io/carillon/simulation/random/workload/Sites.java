@@ -56,7 +56,7 @@ public final class Sites implements Workload {
                 "workQueues.sites.strategy", "round-robin", "sticky-topic", "sticky-publisher");
         mover = join(clients.persistent("mover"), "site-mover", ALL);
         worker = join(clients.clean("site-worker"), "site0", "$share/sites/" + ALL);
-        worker.options.mayBeDisconnected = true;
+
         worker.options.processingMillis = 0;
         for (int site = 0; site < SITES.size(); site++) {
             persistent.add(
@@ -120,7 +120,7 @@ public final class Sites implements Workload {
             checkMember(findings, mixed.get(site), SITES.get(site));
         }
         new DeliveryCheck(run, findings, worker.id, received(findings, worker, SITES.get(0)))
-                .noLoss(job -> job.matches(SITES.get(0)) && job.expirySeconds == 0);
+                .noLoss(job -> job.matches(SITES.get(0)) && !run.mayHaveExpired(job, run.now()));
     }
 
     private void checkMover(Findings findings) {
@@ -139,7 +139,7 @@ public final class Sites implements Workload {
         Predicate<Published> owed =
                 message ->
                         mover.session().subscriptions.owe(message)
-                                && message.expirySeconds == 0
+                                && !run.mayHaveExpired(message, run.now())
                                 && (message.matches(SITES.get(0))
                                         || message.sentAt - EFFECT_MILLIS > grantedAt);
         DeliveryCheck check = new DeliveryCheck(run, findings, mover.id, inbox);
@@ -153,13 +153,16 @@ public final class Sites implements Workload {
                 .noLoss(
                         message ->
                                 message.matches(site)
-                                        && message.expirySeconds == 0
+                                        && !run.mayHaveExpired(message, run.now())
                                         && member.session().subscriptions.owe(message)
                                         && (persistent.contains(member)
-                                                || run.timeline.isCalm(
-                                                        message.sentAt
-                                                                - ConnectionCheck.AFTERMATH_MILLIS,
-                                                        message.routedBy())));
+                                                || run.health
+                                                        .failover()
+                                                        .isCalm(
+                                                                message.sentAt
+                                                                        - ConnectionCheck
+                                                                                .AFTERMATH_MILLIS,
+                                                                message.routedBy())));
     }
 
     private static Inbox received(Findings findings, Client client, String site) {

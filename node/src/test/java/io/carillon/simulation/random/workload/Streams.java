@@ -5,7 +5,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
@@ -62,6 +64,9 @@ public final class Streams implements Workload {
     @Override
     public void start() {
         new StreamGrowth(run).start();
+        if (ageMillisMax < 60_000 || perTopicMax > 0) {
+            run.repeat(25_000, () -> follower.goOffline(End.DISCONNECT, 18_000));
+        }
     }
 
     @Override
@@ -82,13 +87,14 @@ public final class Streams implements Workload {
                     matches, reader.equals(follower) ? QoS.EXACTLY_ONCE : QoS.AT_MOST_ONCE);
             if (reader.equals(follower)) {
                 checkNoFalseGap(findings, matches);
+                checkGapCounts(findings, matches);
             }
             check.noDuplicates(true);
             check.inOrder(message -> message.transmissions == 1 || !isRetentionDue(message, inbox));
             check.noLoss(
                     matches.and(
                             message -> {
-                                if (!isRetentionDue(message, inbox)) {
+                                if (inbox.has(message) || !isRetentionDue(message, inbox)) {
                                     return true;
                                 }
                                 findings.reach(RareState.LOSS_BY_RETENTION);
@@ -128,6 +134,60 @@ public final class Streams implements Workload {
                     "got a stream-gap at",
                     gapTimes.first(),
                     "without a loss");
+        }
+    }
+
+    /** Gaps by age are upper bounds, but none exceeds what the reader can have missed. */
+    private void checkGapCounts(Findings findings, Predicate<Published> matches) {
+        Inbox inbox = follower.session().inbox;
+        long reported = 0;
+        for (Delivery delivery : inbox.all()) {
+            if (delivery.packet.message().properties().find("stream-gap") instanceof String text) {
+                long gap = Long.parseLong(text);
+                long unread =
+                        run.messages.stream()
+                                .filter(each -> filters.matches(each) && each.sentAt <= delivery.at)
+                                .mapToLong(
+                                        each ->
+                                                each.transmissions
+                                                        - (perTopicMax == 0
+                                                                        && inbox.arrivalOf(each)
+                                                                                < delivery.at
+                                                                ? 1
+                                                                : 0))
+                                .sum();
+                if (gap < 1 || gap > unread) {
+                    findings.report(
+                            Check.STREAM_GAP,
+                            follower,
+                            "got a gap of",
+                            gap,
+                            "with",
+                            delivery.message,
+                            "but missed at most",
+                            unread);
+                }
+                reported += gap;
+            }
+        }
+        long missed =
+                run.messages.stream()
+                        .filter(matches)
+                        .filter(
+                                each ->
+                                        each.mustArrive()
+                                                && each.expirySeconds == 0
+                                                && !inbox.has(each)
+                                                && passedAt(each, inbox) < run.now())
+                        .count();
+        if (perTopicMax == 0 && reported < missed) {
+            findings.report(
+                    Check.STREAM_GAP,
+                    follower,
+                    "missed",
+                    missed,
+                    "messages, but its gaps count",
+                    reported);
         }
     }
 

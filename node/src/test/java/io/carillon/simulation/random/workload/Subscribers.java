@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.workload;
 
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
@@ -17,6 +18,7 @@ public final class Subscribers implements Workload {
     private final RunContext run;
     private final List<Client> subscribers = new ArrayList<>();
     private final List<Client> changing = new ArrayList<>();
+    private final List<Client> talking = new ArrayList<>();
 
     public Subscribers(RunContext run, Clients clients) {
         this.run = run;
@@ -30,6 +32,9 @@ public final class Subscribers implements Workload {
         }
         if (plan.has(Feature.EXPIRING_SESSIONS)) {
             add(clients.expiring("expiring"));
+        }
+        if (plan.has(Feature.SUBSCRIPTION_OPTIONS)) {
+            addWithOptions(clients);
         }
         if (plan.has(Feature.CHANGING_SUBSCRIPTIONS)) {
             changing.add(clients.persistent("changing1"));
@@ -56,16 +61,44 @@ public final class Subscribers implements Workload {
         }
     }
 
+    private void addWithOptions(Clients clients) {
+        subscribers.add(clients.either("lossy").subscribe("data/+", QoS.AT_MOST_ONCE));
+        Client tiny = clients.either("tiny");
+        tiny.options.version = MqttVersion.V5;
+        tiny.options.maximumPacketSize = 1_000;
+        add(tiny);
+        Client peer =
+                clients.either("peer")
+                        .subscribe("data/0", QoS.EXACTLY_ONCE)
+                        .subscribe("data/1", QoS.AT_LEAST_ONCE);
+        peer.options.version = MqttVersion.V5;
+        peer.filters.getFirst().noLocal = true;
+        subscribers.add(peer);
+        talking.add(peer);
+    }
+
+    private void talk(Client client) {
+        if (client.canPublish()) {
+            client.publish(
+                    run.newMessage(
+                            "data/" + run.world.upTo(2),
+                            QoS.of(run.world.upTo(3)),
+                            run.any(List.of(8, 700, 1_000))));
+        }
+    }
+
     private void add(Client client) {
         subscribers.add(
                 client.subscribe(
                         Workload.drawFilter(run.plan, client.id),
                         Workload.drawQos(run.plan, client.id)));
         client.options.processingMillis = run.plan.pick(client + " processing", 0, 0, 0, 20);
+        client.sometimesLate();
     }
 
     @Override
     public void start() {
+        talking.forEach(client -> run.repeat(1_500, () -> talk(client)));
         changing.forEach(
                 client ->
                         run.repeat(

@@ -1,0 +1,124 @@
+package io.carillon.simulation.random.check;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Session;
+import io.carillon.simulation.random.history.Excuse;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** When a shared group or a work queue must have delivered a message to one of its members. */
+public record GroupModel(RunContext run, List<Client> members) {
+    /** Whether no member can have kept the message waiting until it expired. */
+    public boolean outlivesItsWait(Published message) {
+        return !run.mayHaveExpired(message, run.now())
+                || members.stream()
+                        .allMatch(
+                                member ->
+                                        member.sessions.stream()
+                                                .anyMatch(
+                                                        session -> {
+                                                            long deadline =
+                                                                    session.deliveredBy(
+                                                                            message.routedBy());
+                                                            return session.subscriptions.owe(
+                                                                            message)
+                                                                    && session.connectionAt(
+                                                                                    message.sentAt)
+                                                                            != null
+                                                                    && !session.subscriptions
+                                                                            .certain(
+                                                                                    message,
+                                                                                    deadline)
+                                                                            .isEmpty()
+                                                                    && deadline
+                                                                                    + run.health
+                                                                                            .clockError(
+                                                                                                    deadline)
+                                                                            < message
+                                                                                    .earliestExpiry();
+                                                        }));
+    }
+
+    /**
+     * A clean member that leaves hands its messages over, unless its node fails or it may have got
+     * them at QoS 2. So the group loses none while one member stays.
+     */
+    public void checkCleanMembers(Findings findings, Inbox received) {
+        List<Session> sessions =
+                members.stream()
+                        .flatMap(each -> each.sessions.stream())
+                        .filter(each -> !each.connections.isEmpty())
+                        .sorted(
+                                Comparator.comparingLong(
+                                        each -> each.connections.getFirst().openedAt))
+                        .toList();
+        Map<Session, Long> ends = new IdentityHashMap<>();
+        sessions.forEach(each -> ends.put(each, each.connections.getFirst().deadlines.endedBy()));
+        for (Published message : run.messages) {
+            if (message.mustArrive() && message.isImmediate() && outlivesItsWait(message)) {
+                check(
+                        findings,
+                        message,
+                        sessions.stream()
+                                .filter(
+                                        each ->
+                                                ends.get(each) >= message.sentAt
+                                                        && each.subscriptions.allow(message))
+                                .toList(),
+                        received);
+            }
+        }
+    }
+
+    private void check(
+            Findings findings, Published message, List<Session> candidates, Inbox received) {
+        long placedBy = message.routedBy();
+        boolean failed = false;
+        for (long before = 0; before < placedBy; ) {
+            before = placedBy;
+            for (Session session : candidates) {
+                Connection connection = session.connections.getFirst();
+                if (connection.openedAt <= before
+                        && connection.end != null
+                        && session.deliveredBy(before) == NEVER) {
+                    if (message.qos == QoS.EXACTLY_ONCE
+                            && session.subscriptions.periods.getFirst().filter.qos
+                                    == QoS.EXACTLY_ONCE) {
+                        return;
+                    }
+                    long endedBy = connection.deadlines.endedBy();
+                    failed |=
+                            !run.health.failed(connection.node).isCalm(connection.endedAt, endedBy);
+                    placedBy = Math.max(placedBy, endedBy);
+                }
+            }
+        }
+        long until = placedBy;
+        if (candidates.stream()
+                        .anyMatch(
+                                each ->
+                                        each.subscriptions.owe(message)
+                                                && each.hadTime(message.routedBy()))
+                && (failed
+                        || candidates.stream()
+                                .anyMatch(
+                                        each ->
+                                                each.subscriptions.owe(message)
+                                                        && each.deliveredBy(until) != NEVER))) {
+            findings.owe(Obligation.CLEAN_GROUP_DELIVERY)
+                    .unless(failed, Excuse.NODE_FAULT)
+                    .require(received.has(message), "none of", members, "got", message);
+        }
+    }
+}

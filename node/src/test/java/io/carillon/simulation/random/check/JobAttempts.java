@@ -1,0 +1,238 @@
+package io.carillon.simulation.random.check;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
+
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Excuse;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** A work queue repeats a job only for a reason, counts its failures, and honors its delays. */
+public final class JobAttempts {
+    /** What a worker did with a job. */
+    public enum Outcome {
+        FINISHED,
+        POSTPONED,
+        REJECTED,
+        UNANSWERED
+    }
+
+    public static final long RETRY_MILLIS = 1_000;
+
+    private static final class Attempt {
+        final Connection worker;
+        final Publish packet;
+        final long at;
+        Outcome outcome = Outcome.UNANSWERED;
+        long answeredAt = NEVER;
+
+        Attempt(Connection worker, Publish packet, long at) {
+            this.worker = worker;
+            this.packet = packet;
+            this.at = at;
+        }
+
+        int count() {
+            return Integer.parseInt(
+                    Objects.requireNonNullElse(
+                            packet.message().properties().find("delivery-count"), "1"));
+        }
+    }
+
+    private final RunContext run;
+    private final List<Client> workers;
+    private final List<String> partitions;
+    private final int deliveriesMax;
+    private final Map<Published, List<Attempt>> attempts = new LinkedHashMap<>();
+    private final Map<Publish, Attempt> open = new IdentityHashMap<>();
+    private final Timeline replays = new Timeline();
+
+    public JobAttempts(
+            RunContext run, List<Client> workers, List<String> partitions, int deliveriesMax) {
+        this.run = run;
+        this.workers = workers;
+        this.partitions = partitions;
+        this.deliveriesMax = deliveriesMax;
+    }
+
+    public void received(Client worker, Publish packet) {
+        if (run.identify(packet.message()) instanceof Published job) {
+            open.put(packet, new Attempt(worker.connection(), packet, run.now()));
+            attempts.computeIfAbsent(job, _ -> new ArrayList<>()).add(open.get(packet));
+            if (worker.session().subscriptions.periods.stream()
+                    .allMatch(each -> each.endedAt != NEVER)) {
+                run.findings.report(
+                        Check.JOB_ATTEMPTS, worker.connection(), "got", job, "after its UNSUBACK");
+            }
+        }
+    }
+
+    public void answered(Publish packet, Outcome outcome) {
+        if (open.remove(packet) instanceof Attempt attempt) {
+            attempt.outcome = outcome;
+            attempt.answeredAt = run.now();
+        }
+    }
+
+    /** Dead letters may return now, and start counting again. */
+    public void replayBegins() {
+        replays.disturb(run.now(), run.now() + 500);
+    }
+
+    public void check(Findings findings) {
+        attempts.forEach(
+                (job, all) -> {
+                    if (job.sentAt >= run.fullGuaranteesFrom) {
+                        checkFinishedOnce(findings, job, all);
+                        for (int i = 0; i < all.size() && job.transmissions == 1; i++) {
+                            checkCount(findings, job, all, i);
+                            if (i > 0) {
+                                checkRetry(findings, job, all.get(i - 1), all.get(i));
+                            }
+                        }
+                    }
+                });
+    }
+
+    private void checkFinishedOnce(Findings findings, Published job, List<Attempt> all) {
+        int copies = job.qos == QoS.AT_LEAST_ONCE ? job.transmissions : 1;
+        for (Attempt attempt : all) {
+            if (attempt.outcome == Outcome.FINISHED) {
+                Findings.Claim claim = oweEffect(findings, Obligation.JOB_FINISHED_ONCE, attempt);
+                copies -= claim.isExcused() ? 0 : 1;
+                claim.require(
+                        copies > 0
+                                || all.stream()
+                                        .noneMatch(
+                                                later -> later.at > attempt.at && isDirect(later)),
+                        job,
+                        "returned after",
+                        attempt.worker,
+                        "finished it at",
+                        attempt.answeredAt);
+            }
+        }
+    }
+
+    /** The count is at most the number of failures that the workers' history allows. */
+    private void checkCount(Findings findings, Published job, List<Attempt> all, int index) {
+        Attempt attempt = all.get(index);
+        long failures =
+                all.subList(0, index).stream()
+                        .filter(each -> each.outcome == Outcome.POSTPONED)
+                        .count();
+        if (attempt.count() > 1) {
+            failures +=
+                    workers.stream()
+                            .flatMap(each -> each.connections.stream())
+                            .filter(
+                                    each ->
+                                            each.wasAccepted()
+                                                    && each.end != null
+                                                    && each.deadlines.endedFrom() <= attempt.at
+                                                    && each.deadlines.endedBy() >= job.sentAt)
+                            .count();
+        }
+        findings.owe(Obligation.JOB_ATTEMPTS)
+                .require(
+                        attempt.count() <= 1 + Math.min(failures, deliveriesMax),
+                        attempt.worker,
+                        "got",
+                        job,
+                        "as delivery",
+                        attempt.count(),
+                        "after at most",
+                        failures,
+                        "failures");
+    }
+
+    private void checkRetry(Findings findings, Published job, Attempt before, Attempt next) {
+        if (before.outcome == Outcome.FINISHED
+                || !replays.isCalm(before.at, next.at)
+                || !isDirect(next)) {
+            return;
+        }
+        boolean counted =
+                next.count() > before.count()
+                        || workers.stream()
+                                .anyMatch(
+                                        each ->
+                                                each.connections.contains(next.worker)
+                                                        && !each.options.version.hasProperties());
+        if (before.outcome == Outcome.UNANSWERED) {
+            findings.owe(Obligation.JOB_ATTEMPTS)
+                    .unless(!wereSteady(sentFrom(before), next.at), Excuse.LEADER_CHANGE)
+                    .unless(
+                            !run.health.troubled(before.worker.node).isCalm(before.at, next.at),
+                            Excuse.NODE_FAULT)
+                    .require(
+                            next.at >= before.worker.deadlines.endedFrom(),
+                            next.worker,
+                            "got",
+                            job,
+                            "while",
+                            before.worker,
+                            "still had it");
+        } else {
+            oweEffect(findings, Obligation.JOB_ATTEMPTS, before)
+                    .require(
+                            before.outcome == Outcome.POSTPONED
+                                    && counted
+                                    && before.count() < deliveriesMax
+                                    && next.at + SLOT_MILLIS + 2 * run.health.clockError(next.at)
+                                            >= before.answeredAt + RETRY_MILLIS,
+                            job,
+                            "was",
+                            before.outcome,
+                            "by",
+                            before.worker,
+                            "at",
+                            before.answeredAt,
+                            "as delivery",
+                            before.count(),
+                            "and returned at",
+                            next.at,
+                            "as",
+                            next.count());
+        }
+    }
+
+    /** A response takes effect unless it is lost, or the leader changes while the job is open. */
+    private Findings.Claim oweEffect(Findings findings, Obligation obligation, Attempt attempt) {
+        Connection worker = attempt.worker;
+        long handledBy = worker.deadlines.handledBy(attempt.answeredAt);
+        long until = Math.min(handledBy, worker.observedUntil());
+        return findings.owe(obligation)
+                .unless(!run.health.lossy(worker.node).isCalm(attempt.at, until), Excuse.NODE_FAULT)
+                .unless(!wereSteady(sentFrom(attempt), until), Excuse.LEADER_CHANGE)
+                .unless(handledBy == NEVER, Excuse.CLIENT_LINK);
+    }
+
+    private long sentFrom(Attempt attempt) {
+        return attempt.worker.link.disturbedSince(attempt.at) - SLOT_MILLIS;
+    }
+
+    /** Otherwise it may have been sent before the attempts that arrived earlier. */
+    private boolean isDirect(Attempt attempt) {
+        return attempt.worker.link.isCalm(attempt.at, attempt.at)
+                && run.health.troubled(attempt.worker.node).isCalm(attempt.at, attempt.at);
+    }
+
+    private boolean wereSteady(long from, long to) {
+        return partitions.stream().allMatch(each -> run.health.shardOf(each).isCalm(from, to));
+    }
+}

@@ -1,0 +1,221 @@
+package io.carillon.simulation.random.check;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Deadlines;
+import io.carillon.simulation.random.client.Filter;
+import io.carillon.simulation.random.client.Session;
+import io.carillon.simulation.random.client.Subscriptions;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Excuse;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** One session of an ordinary subscriber gets what it subscribed to, promptly and as requested. */
+record SubscriberCheck(
+        RunContext run, Findings findings, Client client, Session session, QueueModel queue) {
+    /** A delayed message may be this much later. */
+    private static final long TIMER_MILLIS = 1_500;
+
+    void check() {
+        Inbox inbox = session.inbox;
+        Subscriptions subscriptions = session.subscriptions;
+        DeliveryCheck check = new DeliveryCheck(run, findings, client.id, inbox);
+        check.onlyRequested(subscriptions::allow);
+        check.noDuplicates(client.options.isPersistent(), this::mayBeRedelivered);
+        // A dropped message that its publisher retransmits arrives behind later ones.
+        check.inOrder(
+                message ->
+                        message.transmissions == 1
+                                ? !subscriptions.certain(message, message.routedBy()).isEmpty()
+                                : subscriptions.owe(message) && !mayBeFull(message));
+        check.noLoss(
+                message ->
+                        subscriptions.owe(message)
+                                && (session.isConnected()
+                                        || inbox.passed(message.routedBy()) != NEVER),
+                queue,
+                subscriptions::allow);
+        inbox.all().forEach(this::checkOptions);
+        for (Published message : run.messages) {
+            if (!message.isWill
+                    && !message.forbidden
+                    && message.payloadBytes > 0
+                    && message.rejectedAt == NEVER
+                    && !subscriptions.certain(message, message.sentAt).isEmpty()) {
+                if (message.mustArrive() && subscriptions.owe(message)) {
+                    checkLatency(message);
+                } else if (message.isImmediate()
+                        && session.connectionAt(message.sentAt) instanceof Connection connection) {
+                    checkQos0(message, connection);
+                }
+            }
+        }
+    }
+
+    private void checkLatency(Published message) {
+        long queuedAt =
+                message.isImmediate()
+                        ? message.acknowledgedAt
+                        : message.acknowledgedAt
+                                + 1_000L * message.delaySeconds
+                                + TIMER_MILLIS
+                                + 2 * run.clockErrorMillis;
+        if (!session.hadTime(queuedAt)) {
+            return;
+        }
+        long deadline = session.deliveredBy(queuedAt);
+        if (deadline != NEVER && run.mayHaveExpired(message, deadline)) {
+            return;
+        }
+        findings.owe(Obligation.PROMPT_DELIVERY)
+                .unless(
+                        deadline == NEVER
+                                || ConnectionCheck.isPostponed(
+                                        queuedAt,
+                                        run.health
+                                                .failover()
+                                                .afterCalm(queuedAt, Deadlines.DELIVERY_MILLIS)),
+                        Excuse.POSTPONED)
+                .unless(mayBeFull(message), Excuse.FULL_QUEUE)
+                .require(
+                        session.inbox.arrivalOf(message) <= deadline,
+                        client,
+                        "did not get",
+                        message,
+                        "by",
+                        deadline);
+        if (message.unmatched
+                && message.transmissions == 1
+                && session.inbox.has(message)
+                && run.health.failover().isCalm(message.sentAt, queuedAt)
+                && run.health.wereAllShardsSteady(message.sentAt, queuedAt)) {
+            findings.report(
+                    Check.PROTOCOL,
+                    client,
+                    "got",
+                    message,
+                    "although its publisher was told of no subscriber");
+        }
+    }
+
+    /** Only a fault of the two clients' nodes or of the session's shard may lose it. */
+    private void checkQos0(Published message, Connection connection) {
+        long sentAt = message.sentAt;
+        long nominal = sentAt + 2 * Deadlines.DELIVERY_MILLIS;
+        long acceptedBy = message.acceptedBy();
+        if (message.origin == null
+                || nominal > connection.observedUntil()
+                || run.mayHaveExpired(message, nominal)
+                || (message.qos.acknowledged()
+                        ? !message.isAcknowledged()
+                        : !message.origin.isDependable(sentAt))
+                || session.subscriptions.certain(message, acceptedBy).isEmpty()) {
+            return;
+        }
+        // It does not wait for acknowledgements.
+        long deadline =
+                run.settings.pacesByAcknowledgements()
+                        ? connection.deadlines.deliveredBy(acceptedBy)
+                        : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS);
+        long until = Math.min(deadline == NEVER ? nominal : deadline, connection.observedUntil());
+        findings.owe(Obligation.QOS0_DELIVERY)
+                .unless(
+                        !run.health.lossy(message.origin.node()).isCalm(sentAt, until)
+                                || !run.health.lossy(connection.node).isCalm(sentAt, until),
+                        Excuse.NODE_FAULT)
+                .unless(
+                        client.options.isPersistent()
+                                && !run.health.shardOf(client.id).isCalm(sentAt, until),
+                        Excuse.LEADER_CHANGE)
+                .unless(
+                        deadline >= connection.observedUntil()
+                                || run.mayHaveExpired(message, deadline),
+                        Excuse.POSTPONED)
+                .unless(mayBeFull(message), Excuse.FULL_QUEUE)
+                .require(
+                        session.inbox.arrivalOf(message) <= deadline,
+                        connection,
+                        "did not get",
+                        message,
+                        "by",
+                        deadline);
+    }
+
+    private void checkOptions(Delivery delivery) {
+        Published message = delivery.message;
+        List<Filter> possible = session.subscriptions.possible(message, delivery.at);
+        List<Filter> certain =
+                delivery.retained ? List.of() : session.subscriptions.certain(message, delivery.at);
+        List<Integer> identifiers =
+                IntStream.of(delivery.packet.subscriptionIdentifiers()).boxed().toList();
+        int qos = delivery.qos.level();
+        findings.owe(Obligation.SUBSCRIPTION_OPTIONS)
+                .require(
+                        possible.stream()
+                                        .anyMatch(
+                                                each ->
+                                                        qos
+                                                                == Math.min(
+                                                                        each.qos.level(),
+                                                                        message.qos.level()))
+                                && certain.stream()
+                                        .allMatch(
+                                                each ->
+                                                        qos
+                                                                >= Math.min(
+                                                                        each.qos.level(),
+                                                                        message.qos.level()))
+                                && identifiersOf(possible).containsAll(identifiers)
+                                && identifiers.containsAll(
+                                        identifiersOf(
+                                                client.filters.size() == 1 ? possible : certain))
+                                && possible.stream()
+                                        .allMatch(
+                                                each ->
+                                                        !each.retainAsPublished
+                                                                || delivery.packet.retain()
+                                                                        == message.retain),
+                        client,
+                        "got",
+                        message,
+                        "at QoS",
+                        qos,
+                        "with the identifiers",
+                        identifiers,
+                        "and retain",
+                        delivery.packet.retain());
+    }
+
+    private List<Integer> identifiersOf(List<Filter> filters) {
+        return filters.stream()
+                .map(each -> each.identifier)
+                .filter(each -> each > 0 && client.options.version.hasProperties())
+                .toList();
+    }
+
+    /** Whether its PUBACK can have been lost, with the connection or with the shard's leader. */
+    private boolean mayBeRedelivered(Delivery delivery) {
+        long handledBy =
+                client.connections
+                        .get(delivery.connection)
+                        .deadlines
+                        .handledBy(delivery.acknowledgedAt);
+        return handledBy == NEVER
+                || !run.health
+                        .shardOf(client.id)
+                        .isCalm(delivery.acknowledgedAt, handledBy + Deadlines.DELIVERY_MILLIS);
+    }
+
+    private boolean mayBeFull(Published message) {
+        return queue.mayHaveBeenFull(run, message, session.inbox, session.subscriptions::allow);
+    }
+}

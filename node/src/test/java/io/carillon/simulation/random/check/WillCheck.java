@@ -1,0 +1,181 @@
+package io.carillon.simulation.random.check;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Connection.End;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Excuse;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Health;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RareState;
+import io.carillon.simulation.random.history.RunContext;
+
+/** P7: a will is published on time if its connection broke, and otherwise not at all. */
+public record WillCheck(RunContext run, Findings findings, Client observer, Client client) {
+    /** Delays are checked once a second. */
+    private static final long SWEEP_MILLIS = 1_200;
+
+    /** Also marks the wills that every other receiver must get. */
+    public void check() {
+        for (Connection connection : client.connections) {
+            if (connection.will != null) {
+                long arrivedAt = observer.session().inbox.arrivalOf(connection.will);
+                if (connection.wasAccepted()) {
+                    checkNotEarly(connection, arrivedAt);
+                    checkOutcome(connection, arrivedAt);
+                } else {
+                    checkAbandoned(connection, arrivedAt);
+                }
+            }
+        }
+    }
+
+    /** When the will must have been stored, unless it was cancelled. */
+    public long publishedBy(Connection connection) {
+        long endedBy = connection.deadlines.endedBy();
+        long delay = client.options.willMillis();
+        if (delay == 0) {
+            return endedBy;
+        }
+        long deadline = run.health.failover().afterCalm(endedBy + delay, SWEEP_MILLIS);
+        return run.health
+                .failover()
+                .afterCalm(
+                        deadline - SWEEP_MILLIS + 2 * run.health.clockError(deadline),
+                        SWEEP_MILLIS);
+    }
+
+    private void checkAbandoned(Connection attempt, long arrivedAt) {
+        long until = attempt.deadlines.after(attempt.endedAt, 500);
+        if (arrivedAt != NEVER
+                && !attempt.answered
+                && !client.options.pipelines
+                && run.health.troubled(attempt.node).isCalm(attempt.openedAt, until)
+                && run.health.shardOf(client.id).isCalm(attempt.openedAt, until)) {
+            findings.report(
+                    Check.ABANDONED_CONNECT,
+                    attempt.will,
+                    "was published although",
+                    attempt,
+                    "was never accepted");
+        }
+    }
+
+    private void checkNotEarly(Connection connection, long arrivedAt) {
+        long delay =
+                Math.max(0, client.options.willMillis() - 2 * run.health.clockError(arrivedAt));
+        // A clean start ends the delay, and an abandoned one may arrive late.
+        long discardedFrom =
+                client.connections.stream()
+                        .filter(
+                                each ->
+                                        each.cleanStart
+                                                && (each.number > connection.number
+                                                        || !each.wasAccepted()
+                                                                && connection.end == End.BY_BROKER))
+                        .mapToLong(each -> each.openedAt)
+                        .min()
+                        .orElse(NEVER);
+        if (arrivedAt < Math.min(connection.deadlines.endedFrom() + delay, discardedFrom)) {
+            findings.report(
+                    Check.P7_WILL,
+                    connection.will,
+                    "of",
+                    connection,
+                    "was published early, at",
+                    arrivedAt);
+        }
+    }
+
+    private void checkOutcome(Connection connection, long arrivedAt) {
+        if (connection.end == null) {
+            return;
+        }
+        Published will = connection.will;
+        Connection next = connection.successor();
+        long endedAt = connection.endedAt;
+        long delay = client.options.willMillis();
+        boolean resumed = delay > 0 && next != null && next.sessionPresent;
+        if (arrivedAt != NEVER && will.qos.acknowledged()) {
+            will.acknowledgedAt = endedAt;
+        }
+        if (connection.end == End.DISCONNECT) {
+            long until = connection.deadlines.after(endedAt, 300);
+            findings.owe(Obligation.NO_WILL_AFTER_DISCONNECT)
+                    .unless(
+                            !run.health.failed(connection.node).isCalm(endedAt, until),
+                            Excuse.NODE_FAULT)
+                    .unless(!connection.link.isCalm(endedAt, endedAt), Excuse.CLIENT_LINK)
+                    .unless(
+                            connection.wasHeldBack(endedAt) || client.options.mayBeDisconnected,
+                            Excuse.FULL_QUEUE)
+                    .require(
+                            arrivedAt == NEVER,
+                            will,
+                            "was published although",
+                            connection,
+                            "sent DISCONNECT");
+        } else if (resumed && next.acceptedAt + 200 < endedAt + delay) {
+            findings.reach(RareState.WILL_CANCELLED);
+            findings.owe(Obligation.NO_WILL_AFTER_RESUMPTION)
+                    .unless(
+                            next.acceptedAt + 2 * run.health.clockError(next.acceptedAt)
+                                    > connection.deadlines.endedFrom() + delay,
+                            Excuse.NODE_FAULT)
+                    .require(
+                            arrivedAt == NEVER,
+                            will,
+                            "of",
+                            connection,
+                            "was published although",
+                            next,
+                            "cancelled it");
+        } else if (!resumed
+                || next.openedAt
+                        > endedAt
+                                + delay
+                                + SWEEP_MILLIS
+                                + (connection.end == End.SILENCE
+                                        ? Connection.SILENCE_MILLIS
+                                        : 500)) {
+            checkPublished(connection, arrivedAt);
+        }
+    }
+
+    private void checkPublished(Connection connection, long arrivedAt) {
+        Published will = connection.will;
+        boolean delayed = client.options.willMillis() > 0;
+        long publishedBy = publishedBy(connection);
+        // The broker may have accepted an attempt whose client missed the CONNACK.
+        boolean mayBeCancelled =
+                delayed
+                        && client.connections.stream()
+                                .anyMatch(
+                                        each ->
+                                                !each.cleanStart
+                                                        && each.openedAt < publishedBy
+                                                        && (each.wasAccepted()
+                                                                ? each.equals(
+                                                                                connection
+                                                                                        .successor())
+                                                                        && each.sessionPresent
+                                                                : each.number > connection.number));
+        Findings.Claim claim =
+                findings.owe(delayed ? Obligation.DELAYED_WILL : Obligation.WILL)
+                        .unless(mayBeCancelled, Excuse.POSTPONED);
+        long deadline = observer.session().deliveredBy(publishedBy);
+        if (!will.qos.acknowledged()) {
+            claim.unless(
+                    !run.timeline.isCalm(connection.endedAt - Health.AFTERMATH_MILLIS, deadline)
+                            || !run.health.wereAllShardsSteady(connection.endedAt, deadline),
+                    Excuse.NODE_FAULT);
+        } else if (!mayBeCancelled) {
+            will.acknowledgedAt = connection.endedAt;
+        }
+        claim.require(arrivedAt < deadline, will, "of", connection, "did not arrive by", deadline);
+    }
+}

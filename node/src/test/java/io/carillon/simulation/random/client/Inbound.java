@@ -1,0 +1,192 @@
+package io.carillon.simulation.random.client;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubcomp;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Receives and acknowledges the messages of one connection, and checks their protocol. */
+final class Inbound {
+    private static final int DEFAULT_WINDOW = 64;
+
+    private final RunContext run;
+    private final Client client;
+    private final Options options;
+    private final Connection connection;
+    private final Set<Integer> unacknowledged = new HashSet<>();
+    private final int window;
+    private final Timeline full = new Timeline();
+    private long fullSince = NEVER;
+    private long busyUntil;
+    private long busySince;
+
+    Inbound(RunContext run, Client client, Connection connection) {
+        this.run = run;
+        this.client = client;
+        this.connection = connection;
+        options = client.options;
+        int stated =
+                options.version.hasProperties() && options.receiveMaximum < 65_535
+                        ? options.receiveMaximum
+                        : DEFAULT_WINDOW;
+        window =
+                run.settings.pacesByAcknowledgements()
+                        ? 1
+                        : Math.min(
+                                stated,
+                                run.settings.number(
+                                        "mqtt.maxInflight",
+                                        run.plan.featureLevel() < 3 ? DEFAULT_WINDOW : stated));
+    }
+
+    /** Whether the broker may have had to wait for an acknowledgement then. */
+    boolean wasFull(long millis) {
+        return millis + SLOT_MILLIS > fullSince || !full.isCalm(millis, millis);
+    }
+
+    void receive(Publish publish) {
+        Session session = client.session();
+        int packetId = publish.packetId();
+        Published message = run.identify(publish.message());
+        boolean isRepeat =
+                publish.qos() == QoS.EXACTLY_ONCE && session.unreleased.contains(packetId);
+        run.trace.add(
+                connection,
+                isRepeat ? "ignores" : publish.retain() ? "receives retained" : "receives",
+                message == null ? publish.message() : message,
+                "as",
+                packetId,
+                publish.dup() ? "DUP" : "");
+        checkIdentifier(publish, message);
+        if (options.processingMillis == 0 || run.now() > busyUntil + 10) {
+            busySince = run.now();
+        }
+        if (!isRepeat) {
+            session.byPacketId.remove(packetId);
+            if (message != null) {
+                record(publish, message);
+            }
+            if (publish.qos() == QoS.EXACTLY_ONCE) {
+                session.unreleased.add(packetId);
+            }
+            client.onMessage.accept(publish);
+        }
+        if (publish.qos() == QoS.AT_MOST_ONCE || connection.end != null) {
+            return;
+        }
+        unacknowledged.add(packetId);
+        if (unacknowledged.size() >= window) {
+            fullSince = Math.min(fullSince, run.now());
+        }
+        if (options.version.hasProperties() && unacknowledged.size() > options.receiveMaximum) {
+            run.findings.report(
+                    Check.P8_BOUNDS,
+                    connection,
+                    "got more than its Receive Maximum with",
+                    message,
+                    "at",
+                    run.now());
+        }
+        long doneAt = processedAt();
+        busyUntil = Math.max(busyUntil, doneAt);
+        run.world.in(doneAt - run.now(), () -> acknowledge(publish));
+    }
+
+    /** An identifier in use returns only on a later connection, with DUP and the same message. */
+    private void checkIdentifier(Publish publish, @Nullable Published message) {
+        Delivery open = client.session().byPacketId.get(publish.packetId());
+        if (unacknowledged.contains(publish.packetId())
+                || publish.qos().acknowledged()
+                        && open != null
+                        && open.acknowledgedAt == NEVER
+                        && !(publish.dup() && open.message.equals(message))) {
+            run.findings.report(
+                    Check.PROTOCOL,
+                    connection,
+                    "got",
+                    message,
+                    "under the open identifier",
+                    publish.packetId(),
+                    "at",
+                    run.now());
+        }
+    }
+
+    private void record(Publish publish, Published message) {
+        boolean replayed =
+                publish.retain()
+                        && client.filters.stream().noneMatch(each -> each.retainAsPublished);
+        Delivery delivery =
+                new Delivery(message, publish.qos(), replayed, connection.number, run.now());
+        delivery.prompt = !publish.dup() && !connection.isImpaired();
+        delivery.busyMillis = run.now() - busySince;
+        Message got = publish.message();
+        delivery.packet =
+                publish.with(
+                        new Message(
+                                got.topic(), new byte[0], got.properties(), got.expiresAtMillis()));
+        client.session().inbox.add(delivery);
+        client.session().byPacketId.put(publish.packetId(), delivery);
+    }
+
+    private long processedAt() {
+        long now = run.now();
+        int millis = options.processingMillis;
+        if (!run.active || millis == 0) {
+            return Math.max(busyUntil, now);
+        }
+        return switch (options.acknowledging) {
+            case SERIAL -> Math.max(busyUntil, now) + millis;
+            case LATE -> now + millis;
+            case BATCHED -> now + millis - now % millis;
+            case UNORDERED -> now + run.world.upTo(millis);
+        };
+    }
+
+    private void acknowledge(Publish publish) {
+        if (connection.end != null) {
+            return;
+        }
+        if (publish.qos() == QoS.EXACTLY_ONCE) {
+            connection.request(
+                    new Pubrec(publish.packetId(), ReasonCode.SUCCESS), -publish.packetId(), null);
+        } else if (client.processor.apply(publish) instanceof Puback ack) {
+            finish(publish.packetId(), ack);
+        }
+    }
+
+    void release(int packetId) {
+        connection.answer(-packetId, ReasonCode.SUCCESS);
+        client.session().unreleased.remove(packetId);
+        finish(packetId, new Pubcomp(packetId, ReasonCode.SUCCESS));
+    }
+
+    void finish(int packetId, Packet last) {
+        unacknowledged.remove(packetId);
+        if (fullSince != NEVER && unacknowledged.size() < window) {
+            full.disturb(fullSince, run.now());
+            fullSince = NEVER;
+        }
+        connection.send(last);
+        Delivery delivery = client.session().byPacketId.get(packetId);
+        if (delivery != null) {
+            delivery.acknowledgedAt = run.now();
+            delivery.finishedAt = run.now() + (connection.isImpaired() ? 10_000 : 0);
+        }
+    }
+}

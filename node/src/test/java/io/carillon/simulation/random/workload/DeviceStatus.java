@@ -1,0 +1,233 @@
+package io.carillon.simulation.random.workload;
+
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.check.DeliveryCheck;
+import io.carillon.simulation.random.check.QueueModel;
+import io.carillon.simulation.random.check.WillCheck;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Connection.End;
+import io.carillon.simulation.random.client.Options;
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Excuse;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.world.SimOperator;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Devices publish a retained "online" when they connect, and have a retained will on the same
+ * topic. Some sleep for about as long as their will delay or session expiry, and some never return.
+ */
+public final class DeviceStatus implements Workload {
+    private final RunContext run;
+    private final Clients clients;
+    private final Client dashboard;
+    private final List<Client> devices = new ArrayList<>();
+    private final Map<Connection, Published> births = new IdentityHashMap<>();
+    private Client latecomer;
+
+    public DeviceStatus(RunContext run, Clients clients) {
+        this.run = run;
+        this.clients = clients;
+        dashboard = clients.observer("dashboard").subscribe("status/+", QoS.EXACTLY_ONCE);
+        dashboard.options.resubscribes = false;
+        for (Client device :
+                List.of(
+                        clients.clean("lamp1"),
+                        clients.persistent("lamp2"),
+                        clients.expiring("lamp3"),
+                        clients.expiring("lamp4"))) {
+            device.options.pipelines =
+                    run.plan.has(Feature.PIPELINING) && !device.options.losesSessions;
+            add(device);
+        }
+    }
+
+    private void add(Client device) {
+        devices.add(device);
+        Options options = device.options;
+        options.hasWill = true;
+        options.retainsWill = true;
+        options.willTopic = "status/" + device;
+        options.willDelaySeconds = run.plan.pick(device + " delay", 0, 1, 2, 4);
+        if (run.plan.chance(device + " QoS 0", 15)) {
+            options.willQos = QoS.AT_MOST_ONCE;
+        }
+        device.onConnected =
+                () -> {
+                    if (device.canPublish()) {
+                        Published birth = run.newMessage(options.willTopic, options.willQos, 8);
+                        birth.retain = true;
+                        births.put(device.connection(), device.publish(birth));
+                    }
+                };
+    }
+
+    @Override
+    public void start() {
+        devices.forEach(device -> run.repeat(3_000, () -> sleep(device)));
+        run.repeat(3_000, this::addDoomed);
+    }
+
+    private void sleep(Client device) {
+        if (device.isConnected()) {
+            End how =
+                    run.any(
+                            List.of(
+                                    End.DISCONNECT,
+                                    End.DISCONNECT,
+                                    End.CLOSE,
+                                    End.RESET,
+                                    End.TAKEOVER));
+            if (how == End.DISCONNECT && device.options.losesSessions && run.world.chance(40)) {
+                device.connection().finalExpirySeconds = run.any(List.of(0, 1, 12));
+            }
+            device.goOffline(
+                    how,
+                    how == End.TAKEOVER ? 0 : 20 + run.world.upTo(run.any(List.of(500, 12_000))));
+        }
+    }
+
+    private void addDoomed() {
+        Client device = clients.visitor("doomed" + devices.size());
+        add(device);
+        device.options.reconnects = false;
+        device.options.keepAliveSeconds = 3;
+        if (run.world.chance(70)) {
+            device.options.version = MqttVersion.V5;
+            device.options.expirySeconds = run.any(List.of(2, Options.PERSISTENT));
+        }
+        device.goOnline();
+        run.world.in(
+                run.world.upTo(8_000),
+                () ->
+                        device.disconnect(
+                                run.any(
+                                        List.of(
+                                                End.RESET,
+                                                End.CLOSE,
+                                                End.VANISH,
+                                                End.DISCONNECT))));
+    }
+
+    @Override
+    public void finish() {
+        run.world.passUntil(
+                8_000,
+                () ->
+                        devices.stream()
+                                .allMatch(
+                                        each ->
+                                                each.options.reconnects
+                                                        || each.connection() == null));
+        latecomer = clients.observer("latecomer").subscribe("status/+", QoS.EXACTLY_ONCE);
+        latecomer.options.expirySeconds = 0;
+        latecomer.goOnline();
+    }
+
+    @Override
+    public void check(Findings findings) {
+        for (Client device : devices) {
+            WillCheck wills = new WillCheck(run, findings, dashboard, device);
+            wills.check();
+            device.connections.forEach(each -> checkOrder(findings, wills, each));
+            checkRetained(findings, wills, device);
+        }
+        DeliveryCheck.subscriber(run, findings, dashboard, QueueModel.LOSSLESS);
+    }
+
+    private void checkOrder(Findings findings, WillCheck wills, Connection connection) {
+        Inbox inbox = dashboard.session().inbox;
+        Connection next = connection.successor();
+        if (inbox.has(connection.will)
+                && births.get(next) instanceof Published birth
+                && inbox.has(birth)) {
+            findings.owe(Obligation.WILL_ORDER)
+                    .unlessKnown(
+                            next.openedAt < wills.publishedBy(connection), Check.KNOWN_LATE_WILL)
+                    .require(
+                            position(connection.will) < position(birth),
+                            connection.will,
+                            "of",
+                            connection,
+                            "followed",
+                            birth,
+                            "of",
+                            next);
+        }
+    }
+
+    private int position(Published message) {
+        Inbox inbox = dashboard.session().inbox;
+        return inbox.all().indexOf(inbox.of(message).getFirst());
+    }
+
+    private void checkRetained(Findings findings, WillCheck wills, Client device) {
+        Connection last = device.connections.getLast();
+        Published birth = births.get(last);
+        if (birth == null || birth.acceptedBy() == NEVER) {
+            return;
+        }
+        boolean died =
+                last.end != null
+                        && (last.end != End.DISCONNECT || dashboard.session().inbox.has(last.will));
+        Published expected = died ? last.will : birth;
+        Published status =
+                latecomer.session().inbox.all().stream()
+                        .map(each -> each.message)
+                        .filter(each -> each.topic.equals(birth.topic))
+                        .reduce((_, later) -> later)
+                        .orElse(null);
+        findings.owe(Obligation.LAST_VALUE)
+                .unless(
+                        !birth.qos.acknowledged()
+                                && !run.health
+                                        .failover()
+                                        .isCalm(
+                                                birth.sentAt,
+                                                last.end == null
+                                                        ? birth.acceptedBy()
+                                                        : wills.publishedBy(last)),
+                        Excuse.NODE_FAULT)
+                .unlessKnown(
+                        device.connections.stream()
+                                .anyMatch(
+                                        each ->
+                                                each.number < last.number
+                                                        && each.will.equals(status)
+                                                        && last.openedAt < wills.publishedBy(each)),
+                        Check.KNOWN_LATE_WILL)
+                .require(
+                        expected.equals(status),
+                        "the status of",
+                        last,
+                        "is",
+                        status,
+                        "instead of",
+                        expected);
+    }
+
+    @Override
+    public void cleanUp() {
+        for (Client device : devices) {
+            Published clear = run.newMessage(device.options.willTopic, QoS.AT_LEAST_ONCE, 0);
+            clear.retain = true;
+            run.world.passUntil(30_000, dashboard.publish(clear)::isAcknowledged);
+            if (!device.options.reconnects) {
+                new SimOperator(run.anyReadyNode()).deleteSession(device.id);
+            }
+        }
+    }
+}
