@@ -67,6 +67,9 @@ final class ExplainIT {
                         "node.dataDir=" + data,
                         "listeners.tcp.bind=127.0.0.1:0",
                         "listeners.websocket.bind=127.0.0.1:0",
+                        "listeners.paced.type=mqtt",
+                        "listeners.paced.bind=127.0.0.1:0",
+                        "listeners.paced.paceByAcknowledgements=true",
                         "http.enabled=false",
                         "admin.bind=127.0.0.1:0",
                         "mqtt.queue.maxMessages=" + QUEUE_MESSAGES,
@@ -285,6 +288,24 @@ final class ExplainIT {
     }
 
     @Test
+    void itsListenerPacesByAcknowledgements() throws Exception {
+        Mqtt5BlockingClient paced =
+                Mqtt5Client.builder()
+                        .identifier("paced")
+                        .serverAddress(broker.address("paced"))
+                        .buildBlocking();
+        clients.add(paced);
+        paced.connect();
+        try (var received = paced.publishes(MqttGlobalPublishFilter.ALL, true)) {
+            paced.subscribeWith().topicFilter("jobs").qos(MqttQos.AT_LEAST_ONCE).send();
+            publish("jobs", MqttQos.AT_LEAST_ONCE, 10_000);
+            publish("jobs", MqttQos.AT_LEAST_ONCE, 10_000);
+            assertTrue(received.receive(DEADLINE_SECONDS, TimeUnit.SECONDS).isPresent());
+            assertChanges(explain("paced", "jobs", ""), "backpressure", "until it acknowledges");
+        }
+    }
+
+    @Test
     void itReadsTooSlowly() throws Exception {
         try (RawClient slow = RawClient.ofOneConnection("slow", MqttVersion.V5)) {
             slow.connect(broker.address("tcp"));
@@ -301,6 +322,7 @@ final class ExplainIT {
                 explanation = explain(request);
             }
             assertStops(explanation, "connection", "slow is a slow consumer");
+            assertChanges(explanation, "backpressure", "its socket is full");
             publisher.publishWith().topic("flood/1").payload(new byte[10]).send();
             publisher.publishWith().topic("none").qos(MqttQos.AT_LEAST_ONCE).send();
             assertTrue(

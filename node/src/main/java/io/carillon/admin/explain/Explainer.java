@@ -330,12 +330,12 @@ public final class Explainer {
                 "%,d bytes for %s wait in the broker".formatted(state.unsent().bytes(), id);
         if (state.unsent().awaitsAcknowledgement()) {
             steps.changes(
-                    Steps.Check.IN_FLIGHT,
+                    Steps.Check.BACKPRESSURE,
                     waiting + " until it acknowledges earlier messages",
                     "If it acknowledges late on a fast link, use a listener without paceByAcknowledgements");
         } else if (state.unsent().bytes() > 0) {
             steps.changes(
-                    Steps.Check.CONNECTION,
+                    Steps.Check.BACKPRESSURE,
                     waiting + " because its socket is full",
                     "Check the client's load and network");
         }
