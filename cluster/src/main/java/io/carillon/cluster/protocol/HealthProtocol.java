@@ -102,6 +102,11 @@ public final class HealthProtocol {
                 && report.health().disk() != DiskState.FAULTY;
     }
 
+    boolean isFaultyPeer(NodeId node) {
+        Report report = reports.get(node);
+        return report != null && report.health().disk() == DiskState.FAULTY;
+    }
+
     /** Whether other nodes should lead this node's shards. */
     boolean shouldEvacuate() {
         return own.slow() || own.disk() != DiskState.HEALTHY;

@@ -3,6 +3,7 @@ package io.carillon.cluster.protocol;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.messaging.ProtocolHost;
 import io.carillon.cluster.ownership.BalancePace;
+import io.carillon.cluster.ownership.DiskState;
 import io.carillon.cluster.ownership.Drain;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.DrainSettings;
@@ -99,9 +100,23 @@ public final class LeadershipHandover {
      */
     private Set<NodeId> eligible() {
         Set<NodeId> all = fit.get();
+        all.removeIf(health::isFaultyPeer); // it would hand the shards straight back
         Set<NodeId> healthy = new HashSet<>(all);
         healthy.removeIf(node -> !node.equals(self) && !health.canLead(node));
         return healthy.isEmpty() ? all : healthy;
+    }
+
+    /**
+     * A node with a faulty disk gives its shards to any intact one, even if that is drained or not
+     * ready: no node becomes ready while a leader cannot read its rows.
+     */
+    private Set<NodeId> evacuationTargets() {
+        if (health.own().disk() != DiskState.FAULTY) {
+            return eligible();
+        }
+        Set<NodeId> intact = others.fit();
+        intact.removeIf(node -> !health.isIntactPeer(node));
+        return intact;
     }
 
     private boolean isStable() {
@@ -122,7 +137,10 @@ public final class LeadershipHandover {
             return;
         }
         if (health.shouldEvacuate()) {
-            drain(this::eligible, each -> host.log().transfer(each.shard(), each.to()), EVACUATION)
+            drain(
+                            this::evacuationTargets,
+                            each -> host.log().transfer(each.shard(), each.to()),
+                            EVACUATION)
                     .thenAccept(this::evacuated);
         } else {
             host.loop().schedule(CHECK_MILLIS, this::evacuateIfUnfit);

@@ -10,6 +10,7 @@ import io.carillon.metadata.store.MetadataMessage.Read;
 import io.carillon.metadata.store.MetadataMessage.Retry;
 import io.carillon.metadata.store.MetadataMessage.Write;
 import io.carillon.metadata.store.MetadataMessage.Written;
+import io.carillon.storage.StorageException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,7 @@ final class ShardClient {
                         request.shard(),
                         deadlineMillis,
                         () -> {
-                            MetadataMessage local = replicas.read(request);
+                            MetadataMessage local = readUnlessCorrupt(request);
                             NodeId leader =
                                     local instanceof Retry
                                             ? peers.remoteLeader(request.shard())
@@ -47,6 +48,17 @@ final class ShardClient {
                                     : call(leader, request).exceptionally(_ -> new Retry());
                         })
                 .thenApply(Found.class::cast);
+    }
+
+    private MetadataMessage readUnlessCorrupt(Read request) {
+        try {
+            return replicas.read(request);
+        } catch (StorageException e) {
+            if (e.isCorruption() && peers.remoteLeader(request.shard()) != null) {
+                return new Retry();
+            }
+            throw e;
+        }
     }
 
     /** Retries only while the write has certainly not been executed. */

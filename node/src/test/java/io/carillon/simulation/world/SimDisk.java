@@ -118,7 +118,10 @@ public final class SimDisk {
 
     /** Makes the last row of a space unreadable; only a read notices. */
     void corruptLastRow(Space space) {
-        byte[] key = data.keys(space).getLast();
+        corruptRow(space, data.keys(space).getLast());
+    }
+
+    void corruptRow(Space space, byte[] key) {
         corrupt.put(new RowKey(space, ByteBuffer.wrap(key)), data.get(space, key));
         detectedAt = Long.MAX_VALUE;
     }

@@ -42,6 +42,12 @@ final class ReplicaMaintenance {
     private long tooLargeIndex;
 
     private long tooLargeAtMillis;
+
+    /** The commit index at which a leader with a corrupt store waits, and since when; else -1. */
+    private long stalledIndex = -1;
+
+    private long stalledAtMillis;
+
     private volatile ReplicaStats stats;
 
     ReplicaMaintenance(
@@ -77,6 +83,7 @@ final class ReplicaMaintenance {
         node.reassure();
         giveAwayIfDiskIsSlow();
         giveAwayIfTooLarge();
+        stepDownIfCorruptAndStalled();
         cutIfDue();
         gate.tick();
         stats = read(false);
@@ -140,6 +147,29 @@ final class ReplicaMaintenance {
                     "{}: stepping down as leader because a log entry exceeds the size that the other nodes accept",
                     group);
             tooLargeIndex = 0;
+            node.stepDown();
+        }
+    }
+
+    /**
+     * A leadership transfer needs a follower that is in sync, and a leader that cannot read its log
+     * or state may never get one. Its heartbeats would prevent an election.
+     */
+    private void stepDownIfCorruptAndStalled() {
+        if (!node.leads()
+                || isAlone
+                || node.commitIndex() == node.lastIndex()
+                || !gate.isCorrupt()) {
+            stalledIndex = -1;
+        } else if (stalledIndex != node.commitIndex()) {
+            stalledIndex = node.commitIndex();
+            stalledAtMillis = clock.millis();
+        } else if (clock.millis() - stalledAtMillis
+                >= settings.timing().slowDiskMillis() * node.backoffFactor()) {
+            LOG.warn(
+                    "{}: stepping down as leader because this node's store is corrupt and no entry is committed; start the nodes that are down",
+                    group);
+            node.yieldElection();
             node.stepDown();
         }
     }

@@ -136,6 +136,10 @@ public final class WriteGate {
         return store.isStalled();
     }
 
+    public boolean isCorrupt() {
+        return store.corruption() != null;
+    }
+
     public boolean isShortOfSpace() {
         return store.isShortOfSpace();
     }
