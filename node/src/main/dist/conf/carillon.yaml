@@ -584,7 +584,7 @@ cluster:
   #enabled: false
   # Cluster name; nodes with a different name are rejected
   #name: carillon
-  # Number of nodes in the cluster; a quorum (more than half) must be reachable
+  # Number of nodes in the cluster. Once they have joined, the quorum follows the nodes that are added or removed
   #size: 3
   # Number of shards (partitions) of durable state; fixed when the data directory is created. If it is not set, a node uses the number of its data directory, or of the cluster that it joins
   #shards: 16

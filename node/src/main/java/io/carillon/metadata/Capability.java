@@ -84,6 +84,9 @@ public enum Capability {
 
     /** Stored users have attributes. Older releases would take a rule's placeholder literally. */
     CLIENT_ATTRIBUTES(FeatureLevel.V4),
+
+    /** The nodes that count for the quorum are stored. Older releases would not update the row. */
+    STORED_ROSTER(FeatureLevel.V5),
     ;
 
     private final int level;

@@ -5,7 +5,6 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,12 +24,8 @@ import org.slf4j.LoggerFactory;
  * what was known, and listeners hear of the difference. So nothing is missed when a list heals
  * after a partition or several changes come at once.
  *
- * <p><b>The size</b> that the majority is taken of is the largest of: what this node and those in
- * reach are configured to expect, and the largest number of nodes that were there at once since
- * this node started. A number that only grows is safe while nodes with an old and a new setting run
- * side by side; {@link #resize} is the separate act that lowers it, until a node starts that is
- * configured to expect more. Only configuration is kept over a restart: a remembered size would
- * need a way to forget it that a person finds at night.
+ * <p><b>The size</b> of the cluster comes from the {@link Roster}. A reachable node counts even
+ * before it is in the roster.
  *
  * <p><b>Who is vouched for stays</b>: Hazelcast takes a node out some seconds after two others
  * could not reach each other, also if they can again, and has it back a moment later. Nobody is
@@ -68,8 +62,7 @@ public final class Members {
 
     private Set<Incarnation> suspended = Set.of();
 
-    /** Their configured size is outdated, also when they return from a partition. */
-    private Set<Incarnation> resized = Set.of();
+    private Roster roster = Roster.NONE;
 
     private long looks;
     private boolean looksAgain;
@@ -77,7 +70,7 @@ public final class Members {
     private volatile List<Peer> snapshot = List.of();
     private volatile boolean majority;
     private volatile int size;
-    private int configured;
+
     private int featureLevel = 1;
 
     /** Begins with nobody there, not even this node, and no majority. Any thread. */
@@ -88,7 +81,6 @@ public final class Members {
         this.adoptsShards = _ -> true;
         this.settings = new CommonSettings(self);
         this.size = self.size();
-        this.configured = self.size();
     }
 
     /** Adds a listener and tells it at once who is there. On the loop. */
@@ -145,12 +137,6 @@ public final class Members {
         return size;
     }
 
-    /** The largest number of nodes that one of those in reach is configured to expect. Loop. */
-    public int configured() {
-        loop.assertInside();
-        return configured;
-    }
-
     /** The number of nodes that this node is configured to expect. Any thread. */
     public int configuredHere() {
         return self.size();
@@ -166,26 +152,23 @@ public final class Members {
         return 2 * nodes > size;
     }
 
-    /**
-     * Takes the cluster to have so many nodes from now on, though more were seen: when nodes are
-     * gone for good. To be done on each node. On the loop.
-     *
-     * @throws IllegalArgumentException if more nodes are there
-     */
-    public void resize(int nodes) {
+    /** Counts the quorum by this roster from now on. On the loop. */
+    public void count(Roster next) {
         loop.assertInside();
-        if (nodes < Math.max(1, present.size())) {
-            throw new IllegalArgumentException(
-                    "cannot shrink the cluster to "
-                            + nodes
-                            + " while "
-                            + present.size()
-                            + " nodes are running; stop the departing nodes first");
-        }
-        size = nodes;
-        resized = present.values().stream().map(Peer::incarnation).collect(Collectors.toSet());
-        LOG.info("cluster size changed to {} nodes", nodes);
+        roster = next;
+        updateSize();
         tellMajority();
+    }
+
+    private void updateSize() {
+        Set<NodeId> nodes = roster.members();
+        nodes.addAll(present.keySet());
+        nodes.add(self.node());
+        int next = roster.complete() ? nodes.size() : Math.max(nodes.size(), self.size());
+        if (next != size) {
+            size = next;
+            LOG.info("cluster size changed to {} nodes: {}", next, nodes);
+        }
     }
 
     /**
@@ -244,13 +227,7 @@ public final class Members {
             return;
         }
         logRefused(admission.refused());
-        Collection<MemberCard> cards = admission.accepted().values();
-        settings.update(cards);
-        configured = cards.stream().mapToInt(MemberCard::size).reduce(self.size(), Math::max);
-        cards.stream()
-                .filter(card -> !isKnown(card) && !resized.contains(card.incarnation()))
-                .forEach(card -> size = Math.max(size, card.size()));
-        size = Math.max(size, cards.size());
+        settings.update(admission.accepted().values());
         Set<NodeId> kept = kept(admission.accepted());
         Map<NodeId, MemberCard> live = new LinkedHashMap<>(admission.accepted());
         live.values().removeIf(card -> suspended.contains(card.incarnation()));
@@ -341,6 +318,7 @@ public final class Members {
         }
         present.clear();
         all.forEach(peer -> present.put(peer.node(), peer));
+        updateSize();
         snapshot = List.copyOf(all);
         gone.stream().filter(this::isOther).forEach(this::tellLeft);
         come.stream().filter(this::isOther).forEach(this::tellJoined);

@@ -2,12 +2,15 @@ package io.carillon.cluster.ownership;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
+import io.carillon.cluster.Voter;
 import io.carillon.loop.Loop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +92,19 @@ public final class Leaders {
             }
         }
         return all;
+    }
+
+    /** Whether every shard has a known leader. Any thread. */
+    public boolean isEachLed() {
+        return all().stream().filter(shard -> shard.leader() != null).count() == shards();
+    }
+
+    /** The nodes that hold a replica. Any thread. */
+    public Set<NodeId> holders() {
+        return all().stream()
+                .flatMap(shard -> shard.voters().stream())
+                .map(Voter::node)
+                .collect(Collectors.toSet());
     }
 
     private void set(Ownership ownership) {

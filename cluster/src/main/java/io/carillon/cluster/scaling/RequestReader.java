@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ public final class RequestReader implements OperatorRequests {
     private final RequestStore requests;
     private final Executor background;
     private final AtomicBoolean reading = new AtomicBoolean();
+    private final AtomicReference<Set<NodeId>> returned = new AtomicReference<>(Set.of());
     private volatile String problem = "";
 
     public RequestReader(RequestStore requests, Executor background) {
@@ -27,30 +29,33 @@ public final class RequestReader implements OperatorRequests {
         this.requests = requests;
     }
 
-    /** Reads or writes the files. */
-    private interface Task {
-        void run() throws IOException;
-    }
-
     @Override
     public void ask(Consumer<ScalingRequest> answer) {
-        begin(() -> answer.accept(requests.read()));
-    }
-
-    @Override
-    public void takeBack(Set<NodeId> gone) {
-        begin(() -> requests.removeGone(gone));
-    }
-
-    private void begin(Task task) {
         if (reading.compareAndSet(false, true)) {
-            background.execute(() -> run(task));
+            background.execute(() -> run(answer));
         }
     }
 
-    private void run(Task task) {
+    /** Takes effect with the next reading. */
+    @Override
+    public void takeBack(Set<NodeId> gone) {
+        returned.set(gone);
+    }
+
+    private void withdrawAndRead(Consumer<ScalingRequest> answer) throws IOException {
+        Set<NodeId> nodes = returned.getAndSet(Set.of());
         try {
-            task.run();
+            if (!nodes.isEmpty()) {
+                requests.removeGone(nodes);
+            }
+        } finally { // a read-only file must not hide other requests
+            answer.accept(requests.read());
+        }
+    }
+
+    private void run(Consumer<ScalingRequest> answer) {
+        try {
+            withdrawAndRead(answer);
             problem = "";
         } catch (IOException e) {
             String now = e.toString();

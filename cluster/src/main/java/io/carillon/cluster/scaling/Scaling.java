@@ -21,7 +21,7 @@ import io.carillon.cluster.ownership.ReassignmentLoop;
 import io.carillon.cluster.ownership.ReassignmentPlanner;
 import io.carillon.cluster.ownership.ReassignmentSettings;
 import io.carillon.cluster.ownership.ShardMap;
-import io.carillon.cluster.ownership.intent.Headcount;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.intent.ScalingNotice;
 import io.carillon.cluster.ownership.intent.ScalingNoticeCodec;
 import io.carillon.cluster.ownership.intent.ScalingRequest;
@@ -30,13 +30,12 @@ import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.loop.Loop;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,25 +64,24 @@ public final class Scaling {
             Members members,
             OtherMembers others,
             Leaders leaders,
-            OperatorRequests requests) {}
+            OperatorRequests requests,
+            StoredRoster roster) {}
 
     private final Dependencies around;
-    private final int shards;
+
     private final int replicas;
     private final RaftLog<?> log;
     private final PeerSender sender;
     private final Loop loop;
-    private final ScalingState scalingState = new ScalingState();
+    private final RosterKeeper keeper;
+    private final ScalingState scalingState;
     private final ReassignmentLoop rounds;
     private final DownNodes downNodes;
     private final LongSupplier monotonicMillis;
 
-    /** The founders, the nodes that were there since this one started, and who holds replicas. */
-    private final Set<NodeId> known = new HashSet<>();
-
     private ScalingRequest own = ScalingRequest.NONE;
     private boolean drained;
-    private boolean hadMajority;
+
     private Set<NodeId> replacing = Set.of();
     private Set<NodeId> mistaken = Set.of();
 
@@ -108,7 +106,8 @@ public final class Scaling {
         this.downNodes = new DownNodes(replaceAfterMillis);
         this.monotonicMillis = host.monotonicMillis();
         this.around = around;
-        this.shards = shards;
+        this.keeper = new RosterKeeper(around.members(), around.leaders(), around.roster());
+        this.scalingState = new ScalingState(keeper::roster);
         this.replicas = replicas;
         this.log = host.log();
         this.sender = host.ends().sender();
@@ -138,12 +137,12 @@ public final class Scaling {
                                         from,
                                         ScalingNoticeCodec.decode(
                                                 PeerMessageDispatcher.copy(body))));
-        host.ends().dispatcher().onUp(_ -> tell());
+        host.ends().dispatcher().onUp(peer -> tell(Set.of(peer)));
     }
 
-    /** Begins: the cluster is founded, by these. */
-    public void start(Collection<NodePlacement> founders) {
-        founders.forEach(founder -> known.add(founder.node()));
+    /** Begins once the cluster is bootstrapped. */
+    public void start(BootstrapRecord bootstrap) {
+        keeper.start(bootstrap);
         rounds.start();
         look();
         // At once, or the exit of decommissioned nodes would cost the quorum until the next round.
@@ -166,14 +165,21 @@ public final class Scaling {
     /** Whether this node is to lead nothing for a while; it keeps its replicas. */
     public void drained(boolean isNow) {
         drained = isNow;
-        hear(self(), notice());
-        tell();
+        announce();
     }
 
     /** Another node says what is asked for there. */
     private void hear(NodeId from, ScalingNotice notice) {
+        keeper.merge(notice.roster());
+        if (!keeper.expected().contains(self())) {
+            keeper.register(self(), own);
+        }
+        if (notice.isFromOlderRelease()) {
+            keeper.register(from, notice.asked());
+        }
         if (scalingState.hear(from, notice)) {
             log(from, notice);
+            count();
         }
     }
 
@@ -284,6 +290,7 @@ public final class Scaling {
             return;
         }
         loop.schedule(LOOK_MILLIS, this::look);
+        complain();
         inquire();
 
         count();
@@ -291,7 +298,6 @@ public final class Scaling {
             around.requests().countNodes(nodes -> loop.offer(() -> confirmSize(nodes)));
         }
         findReplaced();
-        complain();
         askLeaders();
     }
 
@@ -312,47 +318,40 @@ public final class Scaling {
 
     private void ask(ScalingRequest asked) {
         own = asked;
-        hear(self(), notice());
+        keeper.register(self(), asked);
+        announce();
+    }
+
+    private void announce() {
+        hear(self(), scalingState.notices(own, drained, present()).apply(self()));
         tell();
     }
 
-    /** Tells all nodes what is asked for here, and who has left. */
+    /** Sends this node's requests and roster to all others. */
     private void tell() {
-        sender.tellAll(
-                Delivery.LOSSY, PeerMessageType.INTENTION, ScalingNoticeCodec.encode(notice()));
+        tell(sender.others());
     }
 
-    private ScalingNotice notice() {
-        return scalingState.notice(own, drained, present());
+    private void tell(Set<NodeId> peers) {
+        Function<NodeId, ScalingNotice> notices = scalingState.notices(own, drained, present());
+        for (NodeId peer : peers) {
+            sender.offer(
+                    peer,
+                    Delivery.LOSSY,
+                    PeerMessageType.INTENTION,
+                    ScalingNoticeCodec.encode(notices.apply(peer)));
+        }
     }
 
-    /** Whoever has departed is counted no longer, once all that are left are there and serve. */
     private void count() {
         Set<NodeId> present = present();
-        known.addAll(present);
-        around.leaders().all().stream()
-                .flatMap(shard -> shard.voters().stream())
-                .map(Voter::node)
-                .forEach(known::add);
         Set<NodeId> departed = scalingState.departed(present);
-        Set<NodeId> left = new HashSet<>(known);
-        left.removeAll(departed);
-        expected = NodeId.sorted(left);
-        departed.removeIf(this::holdsAny);
-        Members members = around.members();
-        int size = Headcount.of(members.configured(), known, departed);
-        hadMajority |= members.hasMajority();
-        // After a restart with the lowered size, only the settings of running peers still count
-        // them.
-        boolean rejoins =
-                !hadMajority && size == members.configuredHere() && 2 * present.size() > size;
-        if (!stopped
-                && size < members.size()
-                && (size == present.size() || rejoins)
-                && isEachLed()) {
-            LOG.info("{} have left the cluster permanently", departed);
-            members.resize(size);
+        if (!stopped) {
+            keeper.review(present, scalingState.lost(present), departed);
         }
+        Set<NodeId> staying = keeper.expected();
+        staying.removeAll(departed);
+        expected = NodeId.sorted(staying);
     }
 
     /**
@@ -377,22 +376,16 @@ public final class Scaling {
     private boolean countsUnusedNodes() {
         Set<NodeId> present = present();
         return (present.size() < around.members().size() || !present.containsAll(expected))
-                && isEachLed()
-                && around.leaders().all().stream()
-                        .flatMap(shard -> shard.voters().stream())
-                        .allMatch(voter -> present.contains(voter.node()));
+                && around.leaders().isEachLed()
+                && present.containsAll(around.leaders().holders());
     }
 
-    /**
-     * If every node that can be running is reachable, none is beyond a partition: cluster.size is
-     * outdated.
-     */
+    /** If every node that can be running is reachable, none is beyond a partition. */
     private void confirmSize(int nodesMax) {
         Set<NodeId> present = present();
         if (!stopped && nodesMax == present.size() && countsUnusedNodes()) {
-            known.retainAll(present);
-            expected = NodeId.sorted(known);
-            around.members().resize(nodesMax);
+            keeper.retainOnly(present);
+            count();
         }
     }
 
@@ -461,16 +454,11 @@ public final class Scaling {
     }
 
     private boolean holdsNothing() {
-        return isEachLed() && !holdsAny(self()) && log.replicas().isEmpty();
+        return around.leaders().isEachLed() && !holdsAny(self()) && log.replicas().isEmpty();
     }
 
     private boolean holdsAny(NodeId node) {
         return around.leaders().all().stream().anyMatch(shard -> shard.isHeldBy(node));
-    }
-
-    private boolean isEachLed() {
-        List<Ownership> all = around.leaders().all();
-        return all.size() == shards && all.stream().allMatch(shard -> shard.leader() != null);
     }
 
     private Set<NodeId> present() {

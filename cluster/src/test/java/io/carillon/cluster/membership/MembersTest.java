@@ -5,7 +5,6 @@ import static io.carillon.cluster.membership.Cards.card;
 import static io.carillon.cluster.membership.Cards.withShards;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.NodeId;
@@ -184,59 +183,34 @@ class MembersTest {
     }
 
     @Test
-    void aNodeThatExpectsNoOtherIsAMajorityUntilItHasSeenMore() {
-        Members one = new Members(loop, loop.clock(), card(1, 1, 1));
-        loop.execute(() -> one.update(List.of(card(1, 1, 1))));
-        loop.runUntilIdle();
-        assertTrue(one.hasMajority());
-        loop.execute(() -> one.update(List.of(card(1, 1, 1), card(2, 1, 1), card(3, 1, 1))));
-        loop.execute(() -> one.update(List.of(card(1, 1, 1))));
-        loop.runUntilIdle();
-        assertFalse(one.hasMajority());
-        assertEquals(3, one.size());
-    }
-
-    @Test
-    void theLargestExpectationCounts() {
-        update(card(1), card(2, 1, 5));
+    void aCompleteRosterReplacesTheConfiguredSize() {
+        update(card(1), card(2, 1, 7));
+        Roster five = Roster.NONE.including(Set.of(node(1), node(2), node(3), node(4), node(5)));
+        count(five);
         assertEquals(5, members.size());
         assertFalse(members.hasMajority());
-        update(card(1), card(3)); // it was told once
-        assertEquals(5, members.size());
-    }
 
-    @Test
-    void aSmallerClusterIsASeparateAct() {
-        update(card(1), card(2, 1, 5));
         listen();
-        on(
-                () -> {
-                    members.resize(3);
-                    return null;
-                });
-        assertTrue(members.hasMajority());
+        Roster two = Roster.NONE.including(Set.of(node(1), node(2)));
+        count(two);
+        assertEquals(3, members.size(), "a configured node is still unknown");
         assertEquals("majority", script.lines.getLast());
-        IllegalArgumentException refusal =
-                on(() -> assertThrows(IllegalArgumentException.class, () -> members.resize(1)));
-        assertEquals(
-                "cannot shrink the cluster to 1 while 2 nodes are running; stop the departing nodes first",
-                refusal.getMessage());
+        count(two.completed());
+        update(card(1), card(2, 2, 7));
+        assertEquals(2, members.size());
     }
 
     @Test
-    void aShrunkClusterKeepsItsSizeThroughAPartition() {
-        update(card(1), card(2, 1, 5));
-        on(
-                () -> {
-                    members.resize(3);
-                    return null;
-                });
-        update(card(1));
-        update(card(1), card(2, 1, 5));
-        assertTrue(members.hasMajority());
+    void aReachableNodeCountsBeforeItIsInTheRoster() {
+        count(Roster.NONE.including(Set.of(node(1), node(2), node(3))).completed());
+        update(card(1), card(4));
+        assertEquals(4, members.size());
+        assertFalse(members.hasMajority());
+    }
 
-        update(card(1), card(2, 2, 5));
-        assertEquals(5, members.size(), "a restart applies the configuration");
+    private void count(Roster roster) {
+        loop.execute(() -> members.count(roster));
+        loop.runUntilIdle();
     }
 
     @Test

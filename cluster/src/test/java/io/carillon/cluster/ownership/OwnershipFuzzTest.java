@@ -8,6 +8,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.membership.Roster;
 import io.carillon.cluster.ownership.founding.BootstrapCodec;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
@@ -58,7 +59,9 @@ class OwnershipFuzzTest {
                                 new ScalingNotice(
                                         new ScalingRequest(true, Set.of(node)),
                                         false,
-                                        Set.of(node)))));
+                                        Set.of(node),
+                                        1,
+                                        Roster.NONE.including(Set.of(node))))));
     }
 
     private static Arguments seed(int kind, byte[] message) {

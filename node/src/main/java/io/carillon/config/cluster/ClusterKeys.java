@@ -44,7 +44,7 @@ public final class ClusterKeys {
                     "cluster.size",
                     Types.integer(1, 100),
                     "3",
-                    "Number of nodes in the cluster; a quorum (more than half) must be reachable");
+                    "Number of nodes in the cluster. Once they have joined, the quorum follows the nodes that are added or removed");
 
     public static final Key<Integer> SHARDS =
             KEYS.of(

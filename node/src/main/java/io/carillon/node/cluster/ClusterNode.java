@@ -425,6 +425,7 @@ public final class ClusterNode implements Deployment {
                             new ClusterServices(
                                     joining.members(),
                                     links.resolver(),
+                                    environment.background(),
                                     pages,
                                     said,
                                     readiness,

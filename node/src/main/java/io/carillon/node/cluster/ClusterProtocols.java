@@ -33,6 +33,7 @@ import io.carillon.cluster.protocol.RouteProtocol;
 import io.carillon.cluster.protocol.Starts;
 import io.carillon.cluster.scaling.OperatorRequests;
 import io.carillon.cluster.scaling.Scaling;
+import io.carillon.cluster.scaling.StoredRoster;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.loop.Loop;
@@ -167,7 +168,12 @@ final class ClusterProtocols {
                                 members(),
                                 others,
                                 leaderships.leaders(),
-                                requests),
+                                requests,
+                                new StoredRoster(
+                                        host.store(),
+                                        ClusterCore.SPACE,
+                                        services.background(),
+                                        () -> host.features().allows(Capability.STORED_ROSTER))),
                         settings.founding().shards(),
                         settings.founding().replicas(),
                         settings.replaceAfterMillis(),
@@ -332,7 +338,7 @@ final class ClusterProtocols {
                         traffic.shards()::sessionsPerShard,
                         load::loads,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
-        scaling.start(bootstrapRecord.founders());
+        scaling.start(bootstrapRecord);
         metadata.start(
                 traffic.shards(),
                 bootstrapRecord,

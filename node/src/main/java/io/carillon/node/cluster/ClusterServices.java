@@ -3,6 +3,7 @@ package io.carillon.node.cluster;
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.messaging.HostResolver;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterServices(
         Members members,
         HostResolver lookup,
+        Executor background,
         SharedPages pages,
         BiConsumer<String, byte[]> map,
         Consumer<@Nullable String> readiness,

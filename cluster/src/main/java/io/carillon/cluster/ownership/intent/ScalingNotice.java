@@ -1,18 +1,29 @@
 package io.carillon.cluster.ownership.intent;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.Roster;
 import java.util.Set;
 
 /**
- * The notice that a node sends all others periodically. That a node leaves is said by itself, for a
- * moment only if it held little; so whoever heard it says so to those who did not, as they just
- * started.
+ * The notice that a node sends all others periodically.
  *
  * @param asked what was asked for at that node
  * @param drained whether that node is to lead nothing for a while; it keeps its replicas
- * @param left nodes that told it themselves that they leave, and are not there any more
+ * @param left decommissioned or removed nodes that are unreachable; for releases without a roster
+ * @param rosterDigest 0 from such a release
+ * @param roster {@link Roster#NONE} if the receiver has the same one
  */
-public record ScalingNotice(ScalingRequest asked, boolean drained, Set<NodeId> left) {
+public record ScalingNotice(
+        ScalingRequest asked, boolean drained, Set<NodeId> left, long rosterDigest, Roster roster) {
+    /** From a release without a roster. */
+    public ScalingNotice(ScalingRequest asked, boolean drained, Set<NodeId> left) {
+        this(asked, drained, left, 0, Roster.NONE);
+    }
+
+    public boolean isFromOlderRelease() {
+        return rosterDigest == 0;
+    }
+
     public ScalingNotice {
         left = NodeId.sorted(left);
         if (left.size() > ScalingRequest.GONE_MAX) {

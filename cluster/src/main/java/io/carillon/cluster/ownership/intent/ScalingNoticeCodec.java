@@ -1,6 +1,7 @@
 package io.carillon.cluster.ownership.intent;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.Roster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,6 +26,10 @@ public final class ScalingNoticeCodec {
             write(out, notice.asked().gone());
             out.writeBoolean(notice.drained());
             write(out, notice.left());
+            if (!notice.isFromOlderRelease()) {
+                out.writeLong(notice.rosterDigest());
+                out.write(notice.roster().encode());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e); // not in memory
         }
@@ -55,7 +60,15 @@ public final class ScalingNoticeCodec {
                                 + VERSION);
             }
             ScalingRequest asked = new ScalingRequest(in.readBoolean(), read(in));
-            return new ScalingNotice(asked, in.readBoolean(), read(in));
+            boolean drained = in.readBoolean();
+            Set<NodeId> left = read(in);
+            long digest = in.available() == 0 ? 0 : in.readLong();
+            return new ScalingNotice(
+                    asked,
+                    drained,
+                    left,
+                    digest,
+                    digest == 0 ? Roster.NONE : Roster.decode(in.readAllBytes()));
         } catch (IOException e) {
             throw new IllegalArgumentException("truncated scaling notice", e);
         }

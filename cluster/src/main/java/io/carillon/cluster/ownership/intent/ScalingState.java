@@ -1,18 +1,20 @@
 package io.carillon.cluster.ownership.intent;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.Roster;
 import io.carillon.cluster.ownership.NodeState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The future of each node, by the notices of all that are there. A node that is there is never
- * taken for gone, whoever says so. One that has said that it leaves and went away does not stay,
- * until it comes back and says otherwise; who did not hear it is told by those who did. One thread.
+ * Whether each node stays, leaves or is gone, by the roster and the notices of the reachable nodes.
+ * A reachable node is never gone. One thread.
  */
 public final class ScalingState {
     private static final ScalingNotice NOTHING =
@@ -20,43 +22,34 @@ public final class ScalingState {
 
     private final Map<NodeId, ScalingNotice> said = new HashMap<>();
 
-    /** The nodes that a decommissioned one has declared lost. That must outlast it. */
-    private final Set<NodeId> inherited = new HashSet<>();
+    private final Supplier<Roster> roster;
+
+    public ScalingState(Supplier<Roster> roster) {
+        this.roster = roster;
+    }
 
     /** The node says this now; true if something else is to become of nodes than before. */
     public boolean hear(NodeId from, ScalingNotice notice) {
         ScalingNotice before = said.put(from, notice);
         ScalingNotice known = before == null ? NOTHING : before;
-        if (known.asked().leaves()) {
-            inherited.removeAll(known.asked().gone());
-        }
-        if (notice.asked().leaves()) {
-            inherited.addAll(notice.asked().gone());
-        }
-        inherited.remove(from);
+
         return !notice.asked().equals(known.asked()) || notice.drained() != known.drained();
     }
 
-    /**
-     * What a node tells the others.
-     *
-     * @param asked what is asked for there
-     * @param drained whether it is to lead nothing for a while
-     * @param present the nodes that are there
-     */
-    public ScalingNotice notice(ScalingRequest asked, boolean drained, Set<NodeId> present) {
-        Set<NodeId> left = new TreeSet<>(); // if there were ever more: each node names the same
-        left.addAll(inherited);
-        left.removeAll(present);
-        for (NodeId node : said.keySet()) {
-            if (leaves(node) && !present.contains(node)) {
-                left.add(node);
-            }
-        }
-        return new ScalingNotice(
-                asked,
-                drained,
-                left.stream().limit(ScalingRequest.GONE_MAX).collect(Collectors.toSet()));
+    /** This node's notice for each peer, with only what that peer lacks. */
+    public Function<NodeId, ScalingNotice> notices(
+            ScalingRequest asked, boolean drained, Set<NodeId> present) {
+        Roster own = roster.get();
+        long digest = own.digest();
+        Set<NodeId> left =
+                own.leavingOrRemoved().stream()
+                        .filter(node -> !present.contains(node))
+                        .limit(ScalingRequest.GONE_MAX)
+                        .collect(Collectors.toSet());
+        return peer ->
+                said(peer).rosterDigest() == digest
+                        ? new ScalingNotice(asked, drained, Set.of(), digest, Roster.NONE)
+                        : new ScalingNotice(asked, drained, left, digest, own);
     }
 
     /** Whether the node is to lead nothing for a while, as it says. */
@@ -87,11 +80,20 @@ public final class ScalingState {
     /** Nodes that are not there and are not to come back. */
     public Set<NodeId> departed(Set<NodeId> present) {
         Set<NodeId> departed = new HashSet<>(goneAsSaid(present));
-        present.forEach(node -> departed.addAll(said(node).left()));
-        said.keySet().stream().filter(this::leaves).forEach(departed::add);
-        departed.addAll(inherited);
+        present.stream()
+                .map(this::said)
+                .filter(ScalingNotice::isFromOlderRelease)
+                .forEach(notice -> departed.addAll(notice.left()));
+        departed.addAll(roster.get().leavingOrRemoved());
         departed.removeAll(present);
         return departed;
+    }
+
+    /** The unreachable nodes that an operator has declared permanently lost. */
+    public Set<NodeId> lost(Set<NodeId> present) {
+        Set<NodeId> lost = goneAsSaid(present);
+        lost.removeAll(present);
+        return lost;
     }
 
     /** Nodes that are there, though somebody who is there too says that they are gone for good. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.Roster;
 import io.carillon.cluster.ownership.Cases;
 import io.carillon.cluster.ownership.NodeState.Intent;
 import java.util.Arrays;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ScalingStateTest {
     private static final ScalingRequest LEAVES = new ScalingRequest(true, Set.of());
 
-    private final ScalingState scalingState = new ScalingState();
+    private Roster roster = Roster.empty(1);
+    private final ScalingState scalingState = new ScalingState(() -> roster);
 
     @Test
     void whoeverIsAwayStaysUnlessSomebodySaysThatHeIsGone() {
@@ -39,16 +41,6 @@ class ScalingStateTest {
     }
 
     @Test
-    void aRemovalOutlastsTheDecommissionedNodeThatDeclaredIt() {
-        hear(3, new ScalingRequest(true, nodes(4)));
-        assertEquals(nodes(3, 4), scalingState.departed(nodes(1, 2)));
-        assertEquals(left(3, 4), scalingState.notice(ScalingRequest.NONE, false, nodes(1, 2)));
-
-        hear(4, ScalingRequest.NONE);
-        assertEquals(nodes(3), scalingState.departed(nodes(1, 2)));
-    }
-
-    @Test
     void whoIsNotThereHasNoSay() {
         hear(1, gone(3));
         assertEquals(Intent.STAYS, of(3, 2));
@@ -56,6 +48,7 @@ class ScalingStateTest {
 
     @Test
     void whoSaidThatItLeavesIsGoneOnceItIsNotThere() {
+        roster = roster.with(Cases.node(3), Roster.State.LEAVING);
         hear(3, LEAVES);
         assertEquals(Intent.LEAVES, of(3, 1, 2, 3));
         assertEquals(Intent.GONE, of(3, 1, 2));
@@ -65,27 +58,40 @@ class ScalingStateTest {
     }
 
     @Test
-    void whoHeardThatANodeLeavesTellsThoseWhoDidNot() {
-        hear(3, LEAVES);
-        assertEquals(left(), scalingState.notice(ScalingRequest.NONE, false, nodes(1, 2, 3)));
-        assertEquals(left(3), scalingState.notice(ScalingRequest.NONE, false, nodes(1, 2)));
+    void olderReleasesSendAndReceiveTheNodesThatLeft() {
+        roster = roster.with(Cases.node(3), Roster.State.LEAVING);
+        assertEquals(nodes(), notice(1, 2, 3).left());
+        assertEquals(nodes(3), notice(1, 2).left());
 
-        ScalingState late = new ScalingState();
+        ScalingState late = new ScalingState(() -> Roster.NONE);
         assertFalse(late.hear(Cases.node(1), left(3)), "nothing else is asked for there");
         assertEquals(nodes(3), late.departed(nodes(1, 2)));
         assertEquals(Intent.GONE, late.of(Cases.node(3), nodes(1, 2)));
         assertEquals(Set.of(), late.mistaken(nodes(1, 2, 3)));
         assertEquals(Intent.STAYS, late.of(Cases.node(3), nodes(1, 2, 3)));
+    }
+
+    @Test
+    void theRosterIsSentOnlyWhileThePeerHasAnother() {
         assertEquals(
-                left(),
-                late.notice(ScalingRequest.NONE, false, nodes(1, 2)),
-                "only a node that heard it itself");
+                roster,
+                ScalingNoticeCodec.decode(ScalingNoticeCodec.encode(notice(1, 2))).roster());
+        scalingState.hear(Cases.node(2), notice(1, 2));
+        assertEquals(Roster.NONE, notice(1, 2).roster());
+        roster = roster.completed();
+        assertEquals(roster, notice(1, 2).roster());
+    }
+
+    private ScalingNotice notice(int... present) {
+        return scalingState
+                .notices(ScalingRequest.NONE, false, nodes(present))
+                .apply(Cases.node(2));
     }
 
     /** It keeps its replicas, and says so itself, again and again: a new start of it is not. */
     @Test
     void aDrainedNodeStays() {
-        ScalingNotice drained = scalingState.notice(ScalingRequest.NONE, true, nodes(1, 2, 3));
+        ScalingNotice drained = new ScalingNotice(ScalingRequest.NONE, true, Set.of());
         assertTrue(scalingState.hear(Cases.node(3), drained), "that is new");
         assertFalse(scalingState.hear(Cases.node(3), drained));
         assertTrue(scalingState.isDrained(Cases.node(3)));
