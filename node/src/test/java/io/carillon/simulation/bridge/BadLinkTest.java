@@ -174,6 +174,33 @@ final class BadLinkTest {
         assertEquals(1, sites.deadLetters());
     }
 
+    @Test
+    void aSlowHandshakeCompletesButASilentOneIsRetried() {
+        sites.central.set("mqtt.connectTimeout", "1m");
+        sites.start("5");
+        sites.link.shape(10_000, 300);
+        sites.link.cut(0);
+        sites.await(5, () -> sites.link.connections() == 2);
+        sites.link.blackhole();
+        sites.await(55, () -> sites.bridge().isConnected());
+        assertEquals(3, sites.link.connections());
+    }
+
+    @Test
+    void connectionsThatAProxyClosesAtOnceDoNotRepeatRetainedMessages() {
+        sites.link.shape(500, 0);
+        sites.start("3.1.1");
+        List<Published> down = sites.publish("down/retained", 1, 1, 10);
+        sites.world.pass(5_000);
+        for (int i = 0; i < 100; i++) {
+            sites.link.cut(0);
+            sites.world.pass(50);
+        }
+        sites.await(10, () -> sites.link.connections() > 3 && sites.bridge().isConnected());
+        sites.world.pass(5_000);
+        assertEquals(down, received(sites.device));
+    }
+
     private void startWithLimits(String protocol) {
         sites.central.set("mqtt.maxPacketSize", "64KiB");
         sites.central.set("mqtt.maxTopicLevels", "8");
