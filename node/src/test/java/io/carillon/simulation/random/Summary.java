@@ -36,6 +36,10 @@ final class Summary {
                 .forEach(violation -> violated.merge(violation.check(), 1, Integer::sum));
     }
 
+    synchronized long runs() {
+        return runs;
+    }
+
     synchronized long faults() {
         return faults.values().stream().mapToLong(Integer::longValue).sum();
     }

@@ -49,6 +49,32 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                     "is still open after",
                     connection.successor());
         }
+        if (connection.end == End.TAKEOVER
+                && connection.wasAccepted()
+                && connection.successor() instanceof Connection next) {
+            long deadline = connection.deadlines.after(next.acceptedAt, 300);
+            boolean undisturbed =
+                    deadline < connection.endedAt + 500
+                            && !client.options.mayBeDisconnected
+                            && connection.overdueAt == NEVER
+                            && !connection.wasHeldBack(connection.endedAt)
+                            && connection.deadlines.after(connection.endedAt - 300, 300)
+                                    == connection.endedAt;
+            if (connection.closedAt > deadline
+                    || undisturbed
+                            && client.options.version.hasProperties()
+                            && connection.lateReason != ReasonCode.SESSION_TAKEN_OVER) {
+                findings.report(
+                        Check.P2_ONE_CONNECTION,
+                        connection,
+                        "was replaced at",
+                        next.acceptedAt,
+                        "and closed at",
+                        connection.closedAt,
+                        "with",
+                        connection.lateReason);
+            }
+        }
         if (connection.reason == ReasonCode.SESSION_TAKEN_OVER
                 && connection.probed
                 && !mayYieldToAbandoned(connection, 0)) {

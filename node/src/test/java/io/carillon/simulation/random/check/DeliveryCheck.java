@@ -104,7 +104,11 @@ public final class DeliveryCheck {
                                     && (message.transmissions > 1 || !message.isImmediate()),
                             Excuse.FEATURE_LEVEL)
                     .unless(
-                            !steady && (!survivesFaults || mayRepeatAfterFault(first)),
+                            !steady
+                                    && (!survivesFaults
+                                                    && (message.qos == QoS.EXACTLY_ONCE
+                                                            || !message.isImmediate())
+                                            || mayRepeatAfterFault(first)),
                             Excuse.LEADER_CHANGE)
                     .require(
                             copies.size() <= allowed,

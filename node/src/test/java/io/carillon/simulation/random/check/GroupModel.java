@@ -5,6 +5,7 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Deadlines;
 import io.carillon.simulation.random.client.Session;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
@@ -48,6 +49,78 @@ public record GroupModel(RunContext run, List<Client> members) {
                                                                             < message
                                                                                     .earliestExpiry();
                                                         }));
+    }
+
+    /** A message goes to a connected member, and so does not wait for one that is offline. */
+    public void checkLatency(Findings findings, Inbox received) {
+        Map<Connection, Long> ends = new IdentityHashMap<>();
+        members.forEach(
+                member ->
+                        member.connections.forEach(
+                                each ->
+                                        ends.put(
+                                                each,
+                                                run.health
+                                                        .failover()
+                                                        .afterCalm(
+                                                                each.deadlines.endedBy(),
+                                                                Deadlines.DELIVERY_MILLIS))));
+        for (Published message : run.messages) {
+            if (message.mustArrive()
+                    && message.isImmediate()
+                    && message.expirySeconds == 0
+                    && members.stream().anyMatch(each -> isAvailable(each, message))) {
+                List<Deadlines> candidates =
+                        ends.keySet().stream()
+                                .filter(
+                                        each ->
+                                                each.openedAt <= message.routedBy()
+                                                        && ends.get(each) >= message.sentAt)
+                                .map(each -> each.deadlines)
+                                .toList();
+                if (candidates.stream().allMatch(each -> each.hadTime(message.routedBy()))) {
+                    long deadline =
+                            candidates.stream()
+                                    .mapToLong(each -> each.deliveredBy(message.routedBy()))
+                                    .max()
+                                    .orElseThrow();
+                    findings.owe(Obligation.PROMPT_DELIVERY)
+                            .unless(
+                                    deadline == NEVER
+                                            || !run.health
+                                                    .failover()
+                                                    .isCalm(
+                                                            message.sentAt
+                                                                    - Deadlines.DELIVERY_MILLIS,
+                                                            message.routedBy()),
+                                    Excuse.POSTPONED)
+                            .unless(
+                                    !run.health.wereAllShardsSteady(
+                                            message.sentAt - Deadlines.DELIVERY_MILLIS,
+                                            message.routedBy()),
+                                    Excuse.LEADER_CHANGE)
+                            .require(
+                                    received.arrivalOf(message) <= deadline,
+                                    "none of",
+                                    members,
+                                    "got",
+                                    message,
+                                    "by",
+                                    deadline);
+                }
+            }
+        }
+    }
+
+    private static boolean isAvailable(Client member, Published message) {
+        return member.sessions.stream()
+                .anyMatch(
+                        session ->
+                                session.subscriptions.owe(message)
+                                        && session.connectionAt(message.sentAt)
+                                                instanceof Connection connection
+                                        && connection.acceptedAt + Deadlines.DELIVERY_MILLIS
+                                                < message.sentAt);
     }
 
     /**

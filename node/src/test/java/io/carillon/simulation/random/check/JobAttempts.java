@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
@@ -57,12 +58,19 @@ public final class JobAttempts {
     private final List<Client> workers;
     private final List<String> partitions;
     private final int deliveriesMax;
+    private final int inflightMax;
+    private final List<Attempt> excesses = new ArrayList<>();
     private final Map<Published, List<Attempt>> attempts = new LinkedHashMap<>();
     private final Map<Publish, Attempt> open = new IdentityHashMap<>();
     private final Timeline replays = new Timeline();
 
     public JobAttempts(
-            RunContext run, List<Client> workers, List<String> partitions, int deliveriesMax) {
+            RunContext run,
+            List<Client> workers,
+            List<String> partitions,
+            int deliveriesMax,
+            int inflightMax) {
+        this.inflightMax = inflightMax;
         this.run = run;
         this.workers = workers;
         this.partitions = partitions;
@@ -73,6 +81,19 @@ public final class JobAttempts {
         if (run.identify(packet.message()) instanceof Published job) {
             open.put(packet, new Attempt(worker.connection(), packet, run.now()));
             attempts.computeIfAbsent(job, _ -> new ArrayList<>()).add(open.get(packet));
+            Connection connection = worker.connection();
+            // Each subscription has its own window.
+            long subscribedAt = worker.session().subscriptions.periods.getLast().requestedAt;
+            List<Attempt> held =
+                    open.values().stream()
+                            .filter(
+                                    each ->
+                                            each.worker.equals(connection)
+                                                    && each.at >= subscribedAt)
+                            .toList();
+            if (held.size() > inflightMax) {
+                excesses.add(open.get(packet));
+            }
             if (worker.session().subscriptions.periods.stream()
                     .allMatch(each -> each.endedAt != NEVER)) {
                 run.findings.report(
@@ -90,10 +111,24 @@ public final class JobAttempts {
 
     /** Dead letters may return now, and start counting again. */
     public void replayBegins() {
-        replays.disturb(run.now(), run.now() + 500);
+        replays.disturb(run.now(), run.now());
     }
 
     public void check(Findings findings) {
+        for (Attempt excess : excesses) {
+            if (wereSteady(excess.worker.openedAt, excess.at)
+                    && run.health
+                            .troubled(excess.worker.node)
+                            .isCalm(excess.worker.openedAt, excess.at)) {
+                findings.report(
+                        Check.P8_BOUNDS,
+                        excess.worker,
+                        "held more than",
+                        inflightMax,
+                        "jobs at",
+                        excess.at);
+            }
+        }
         attempts.forEach(
                 (job, all) -> {
                     if (job.sentAt >= run.fullGuaranteesFrom) {
@@ -162,7 +197,7 @@ public final class JobAttempts {
 
     private void checkRetry(Findings findings, Published job, Attempt before, Attempt next) {
         if (before.outcome == Outcome.FINISHED
-                || !replays.isCalm(before.at, next.at)
+                || !replays.isCalm(run.health.failover().disturbedSince(before.at) - 500, next.at)
                 || !isDirect(next)) {
             return;
         }
@@ -174,6 +209,21 @@ public final class JobAttempts {
                                                 each.connections.contains(next.worker)
                                                         && !each.options.version.hasProperties());
         if (before.outcome == Outcome.UNANSWERED) {
+            if (crashed(before.worker)) {
+                findings.owe(Obligation.JOB_ATTEMPTS)
+                        .unless(!wereSteady(sentFrom(before), next.at), Excuse.LEADER_CHANGE)
+                        .unless(
+                                !run.health.troubled(before.worker.node).isCalm(before.at, next.at),
+                                Excuse.NODE_FAULT)
+                        .require(
+                                counted,
+                                job,
+                                "returned as delivery",
+                                next.count(),
+                                "although",
+                                before.worker,
+                                "crashed with it");
+            }
             findings.owe(Obligation.JOB_ATTEMPTS)
                     .unless(!wereSteady(sentFrom(before), next.at), Excuse.LEADER_CHANGE)
                     .unless(
@@ -220,6 +270,13 @@ public final class JobAttempts {
                 .unless(!run.health.lossy(worker.node).isCalm(attempt.at, until), Excuse.NODE_FAULT)
                 .unless(!wereSteady(sentFrom(attempt), until), Excuse.LEADER_CHANGE)
                 .unless(handledBy == NEVER, Excuse.CLIENT_LINK);
+    }
+
+    /** A worker that unsubscribes first gives its jobs back without a failure. */
+    private static boolean crashed(Connection worker) {
+        return worker.end == End.RESET
+                && worker.link.isCalm(0, worker.endedAt)
+                && worker.requests.stream().noneMatch(each -> each.type.equals("Unsubscribe"));
     }
 
     private long sentFrom(Attempt attempt) {

@@ -26,13 +26,15 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
         Published sent = delivery.message;
         Message got = delivery.packet.message();
         Connection connection = client.connections.get(delivery.connection);
+        boolean expires = got.expiresAtMillis() != Message.NEVER;
         findings.owe(Obligation.PROPERTIES)
                 .require(
                         got.properties()
                                         .without(PropertyCheck::isAddedByBroker)
                                         .equals(sent.properties)
-                                && (got.expiresAtMillis() == Message.NEVER)
-                                        == (sent.expirySeconds == 0)
+                                && (expires
+                                        ? sent.expirySeconds > 0
+                                        : sent.expirySeconds == 0 || sent.wasDeadLetter)
                                 && (sent.retain || !delivery.packet.retain()),
                         connection,
                         "got",
@@ -42,7 +44,7 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
         if (author != null && sent.origin != null && !sent.isFrom(author)) {
             findings.report(Check.PROPERTIES, connection, "got", sent, "as a message of", author);
         }
-        if (sent.expirySeconds > 0 && sent.isImmediate()) {
+        if (expires && sent.isImmediate()) {
             long expiresAt = got.expiresAtMillis() - run.world.clock().millis() + run.now();
             long interval = 1_000L * sent.expirySeconds;
             long slack = ROUNDING_MILLIS + 2 * run.health.clockError(delivery.at);

@@ -12,6 +12,7 @@ import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Health;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
@@ -45,6 +46,7 @@ record SubscriberCheck(
                 queue,
                 subscriptions::allow);
         inbox.all().forEach(this::checkOptions);
+        inbox.all().forEach(this::checkNotOlder);
         for (Published message : run.messages) {
             if (!message.isWill
                     && !message.forbidden
@@ -56,6 +58,10 @@ record SubscriberCheck(
                 } else if (message.isImmediate()
                         && session.connectionAt(message.sentAt) instanceof Connection connection) {
                     checkQos0(message, connection);
+                } else if (message.isImmediate()
+                        && !message.qos.acknowledged()
+                        && inbox.has(message)) {
+                    checkOfflineQos0(message);
                 }
             }
         }
@@ -125,7 +131,8 @@ record SubscriberCheck(
         long deadline =
                 run.settings.pacesByAcknowledgements()
                         ? connection.deadlines.deliveredBy(acceptedBy)
-                        : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS);
+                        : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS / 2);
+
         long until = Math.min(deadline == NEVER ? nominal : deadline, connection.observedUntil());
         findings.owe(Obligation.QOS0_DELIVERY)
                 .unless(
@@ -148,6 +155,42 @@ record SubscriberCheck(
                         message,
                         "by",
                         deadline);
+    }
+
+    /**
+     * A new subscription gets nothing that was routed before it, such as a former session's queue.
+     */
+    private void checkNotOlder(Delivery delivery) {
+        Published message = delivery.message;
+        if (!delivery.retained
+                && !message.retain
+                && message.transmissions == 1
+                && message.routedBy() != NEVER
+                && session.subscriptions
+                        .possible(
+                                message,
+                                run.health
+                                        .failover()
+                                        .afterCalm(message.routedBy(), Deadlines.DELIVERY_MILLIS))
+                        .isEmpty()
+                && run.health.wereAllShardsSteady(message.sentAt, delivery.at)) {
+            findings.report(
+                    Check.P3_SUBSCRIPTION, client, "got", message, "from before its subscription");
+        }
+    }
+
+    /** Only {@code mqtt.queue.qos0WhileOffline} keeps it for an offline client. */
+    private void checkOfflineQos0(Published message) {
+        long routedBy = message.acceptedBy() + Deadlines.DELIVERY_MILLIS;
+        if (run.timeline.isCalm(message.sentAt - Health.AFTERMATH_MILLIS, routedBy)
+                && client.connections.stream()
+                        .allMatch(
+                                each ->
+                                        each.openedAt > routedBy
+                                                || each.deadlines.endedBy() < message.sentAt)
+                && !run.settings.has("mqtt.queue.qos0WhileOffline")) {
+            findings.report(Check.P8_BOUNDS, client, "was offline, but got", message);
+        }
     }
 
     private void checkOptions(Delivery delivery) {
@@ -177,7 +220,9 @@ record SubscriberCheck(
                                 && identifiersOf(possible).containsAll(identifiers)
                                 && identifiers.containsAll(
                                         identifiersOf(
-                                                client.filters.size() == 1 ? possible : certain))
+                                                possible.stream().distinct().count() == 1
+                                                        ? possible
+                                                        : certain))
                                 && possible.stream()
                                         .allMatch(
                                                 each ->

@@ -100,6 +100,16 @@ public final class Client {
         return this;
     }
 
+    /** Subscribes to its only filter again, with another QoS and identifier. */
+    public void resubscribe(QoS qos) {
+        if (isServed() && session().subscriptions.periods.getLast().grantedAt != NEVER) {
+            Filter former = filters.removeFirst();
+            filters.add(new Filter(former.text, qos));
+            filters.getFirst().identifier = former.identifier + 1;
+            session().subscriptions.replace(former, filters.getFirst(), connection);
+        }
+    }
+
     public void want(Filter filter, boolean wanted) {
         filter.wanted = wanted;
         if (isConnected()) {

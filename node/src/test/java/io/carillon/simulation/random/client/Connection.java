@@ -86,6 +86,10 @@ public final class Connection implements SimSocket.Listener {
     /** When the client's next connection was accepted. */
     long replacedAt = NEVER;
 
+    /** The DISCONNECT that it got after its client had moved on. */
+    public @Nullable ReasonCode lateReason;
+
+    public long closedAt = NEVER;
     public long slowestPingMillis;
 
     final Queue<Long> pingedAt = new ArrayDeque<>();
@@ -257,6 +261,9 @@ public final class Connection implements SimSocket.Listener {
     }
 
     private void checkFenced(Packet packet) {
+        if (packet instanceof Disconnect disconnect) {
+            lateReason = disconnect.reason();
+        }
         Published message =
                 packet instanceof Publish publish ? run.identify(publish.message()) : null;
         // QoS 0 needs no lease, so a cut-off node still passes it between its own clients.
@@ -284,6 +291,7 @@ public final class Connection implements SimSocket.Listener {
 
     @Override
     public void closed() {
+        closedAt = run.now();
         if (end == null) {
             client.disconnect(End.BY_BROKER);
         }

@@ -102,6 +102,17 @@ final class Inbound {
                     "at",
                     run.now());
         }
+        if (!publish.dup()
+                && unacknowledged.size()
+                        > run.settings.number("mqtt.maxInflight", Integer.MAX_VALUE)) {
+            run.findings.report(
+                    Check.P8_BOUNDS,
+                    connection,
+                    "got more than mqtt.maxInflight with",
+                    message,
+                    "at",
+                    run.now());
+        }
         long doneAt = processedAt();
         busyUntil = Math.max(busyUntil, doneAt);
         run.world.in(doneAt - run.now(), () -> acknowledge(publish));

@@ -2,6 +2,7 @@ package io.carillon.simulation.random.client;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Unsubscribe;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A session's subscriptions over time. */
 public final class Subscriptions {
@@ -28,11 +30,17 @@ public final class Subscriptions {
         /** Each SUBSCRIBE, of which all but the first repeat it. */
         public final List<Request> subscribes = new ArrayList<>();
 
+        /** The subscription with the same filter that it replaces. */
+        private @Nullable Period replaced;
+
         Period(Filter filter, long requestedAt) {
             this.filter = filter;
             this.requestedAt = requestedAt;
         }
     }
+
+    private static final List<ReasonCode> GRANTS =
+            List.of(ReasonCode.SUCCESS, ReasonCode.GRANTED_QOS_1, ReasonCode.GRANTED_QOS_2);
 
     public final List<Period> periods = new ArrayList<>();
 
@@ -107,6 +115,14 @@ public final class Subscriptions {
         client.filters.forEach(filter -> request(filter, connection, resubscribes));
     }
 
+    /** Changes the options of a granted subscription, without unsubscribing. */
+    void replace(Filter former, Filter next, Connection connection) {
+        Period period = current.remove(former);
+        period.cancelledAt = run.now();
+        request(next, connection, false);
+        current.get(next).replaced = period;
+    }
+
     /** Sends what brings the broker in line with what the client wants. */
     void request(Filter filter, Connection connection, boolean again) {
         Period period = current.get(filter);
@@ -163,6 +179,21 @@ public final class Subscriptions {
         }
         if (period.cancelledAt == NEVER) {
             period.grantedAt = Math.min(period.grantedAt, run.now());
+            if (period.replaced != null) {
+                period.replaced.endedAt = period.grantedAt;
+            }
+            // MQTT 3.1 has no code for a denied subscription.
+            if (client.options.version != MqttVersion.V3_1
+                    && !period.filter.text.startsWith("$")
+                    && reasons.getFirst() != GRANTS.get(period.filter.qos.level())) {
+                run.findings.report(
+                        Check.PROTOCOL,
+                        connection,
+                        "was granted",
+                        reasons,
+                        "for",
+                        period.filter.qos);
+            }
         } else {
             period.endedAt = run.now();
             current.remove(period.filter);

@@ -68,7 +68,7 @@ public final class Health {
         Episode episode = new Episode(impact, run.now());
         if (impact.kind() != Impact.Kind.NONE) {
             episodes.add(episode);
-            if (!impact.onlyDelays()) {
+            if (!impact.onlyDelays() && run.plan.nodes() > 1) {
                 failover.disturb(run.now(), run.now() + impact.failoverMillis());
             }
         }

@@ -32,6 +32,10 @@ public final class Published {
     public boolean retain;
     public boolean isWill;
     public boolean forbidden;
+
+    /** Its replay then has no expiry. */
+    public boolean wasDeadLetter;
+
     public int delaySeconds;
     public int expirySeconds;
     public int transmissions;

@@ -9,7 +9,7 @@ public enum Feature {
     /** {@code storage.fsync} is an interval or {@code os}, and no fault loses a write. */
     RELAXED_FSYNC(8, 1),
     /** Each fault strikes a healthy cluster, and its failover and recovery are timed. */
-    SINGLE_FAULTS(40, 1),
+    SINGLE_FAULTS(55, 1),
     CHURN(70, 1),
     CLEAN_SESSIONS(50, 1),
     EXPIRING_SESSIONS(35, 1),

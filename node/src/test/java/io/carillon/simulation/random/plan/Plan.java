@@ -37,12 +37,12 @@ public record Plan(
         // With few kinds of faults, each occurs often enough to meet itself and the others.
         boolean calm = plan.chance("calm", 15);
         int faultPercent =
-                calm || plan.chance(Feature.SINGLE_FAULTS.name(), Feature.SINGLE_FAULTS.percent)
+                calm || plan.draws(Feature.SINGLE_FAULTS)
                         ? 70
                         : plan.pick("fault kinds", 15, 30, 30, 60);
         return plan.with(
                 Stream.of(Feature.values())
-                        .filter(each -> plan.chance(each.name(), each.percent))
+                        .filter(plan::draws)
                         .filter(each -> plan.featureLevel() >= each.featureLevel)
                         .filter(each -> !plan.usesDefaults() || !each.changesDefaults())
                         .toList(),
@@ -60,6 +60,12 @@ public record Plan(
                                                         ? 60
                                                         : faultPercent))
                         .toList());
+    }
+
+    private boolean draws(Feature feature) {
+        // Fewer than three nodes have no failover to time.
+        boolean rare = feature == Feature.SINGLE_FAULTS && nodes() < 3;
+        return chance(feature.name(), rare ? feature.percent / 2 : feature.percent);
     }
 
     public Plan with(List<Feature> otherFeatures, List<Fault> otherFaults) {

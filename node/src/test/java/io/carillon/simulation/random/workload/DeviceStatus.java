@@ -96,7 +96,14 @@ public final class DeviceStatus implements Workload {
             }
             device.goOffline(
                     how,
-                    how == End.TAKEOVER ? 0 : 20 + run.world.upTo(run.any(List.of(500, 12_000))));
+                    how == End.TAKEOVER
+                            ? 0
+                            : 20
+                                    + run.world.upTo(
+                                            run.any(
+                                                    device.options.losesSessions
+                                                            ? List.of(500, 12_000, 16_000)
+                                                            : List.of(500, 8_000))));
         }
     }
 

@@ -47,7 +47,7 @@ public final class Jobs implements Workload {
     private final JobAttempts attempts;
     private final Set<Integer> failed = new HashSet<>();
     private final Inbox started = new Inbox();
-    private final Set<Published> deadLetters = new HashSet<>();
+
     private final Growth growth;
     private final List<String> partitions;
     private final boolean sticky;
@@ -75,7 +75,7 @@ public final class Jobs implements Workload {
                 IntStream.range(0, growth.partitionsMax())
                         .mapToObj(index -> index == 0 ? QUEUE : QUEUE + "/+" + index)
                         .toList();
-        settings.draw(keys + "maxInflight", 1, 4, 64);
+        int inflightMax = settings.draw(keys + "maxInflight", 1, 4, 64);
         settings.set(keys + "ackTimeout", "5s");
         settings.sometimes(keys + "retryDelay", "200ms");
         deliveriesMax = settings.draw(keys + "maxDeliveries", 2, 5);
@@ -88,7 +88,7 @@ public final class Jobs implements Workload {
         if (!drops && !source.isStream()) {
             QueueModel.limit(run, capacity, Long.MAX_VALUE, finished, filters::matches);
         }
-        attempts = new JobAttempts(run, workers, partitions, deliveriesMax);
+        attempts = new JobAttempts(run, workers, partitions, deliveriesMax, inflightMax);
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
             Client worker =
                     clients.clean("worker" + i)
@@ -203,7 +203,9 @@ public final class Jobs implements Workload {
     }
 
     private void checkCause(@Nullable Published job) {
-        deadLetters.add(job);
+        if (job != null) {
+            job.wasDeadLetter = true;
+        }
         if (job != null
                 && !failed.contains(job.number)
                 && workers.stream()
@@ -239,7 +241,7 @@ public final class Jobs implements Workload {
                     .inOrder(
                             job ->
                                     job.transmissions == 1
-                                            && !deadLetters.contains(job)
+                                            && !job.wasDeadLetter
                                             && !expiredAtItsWorker(job));
         }
         attempts.check(findings);

@@ -93,6 +93,7 @@ public final class SharedGroups implements Workload {
         new DeliveryCheck(run, findings, name, exactlyOnce)
                 .noDuplicates(group.getFirst().options.isPersistent());
         checkRepeats(findings, group, all);
+        new GroupModel(run, group).checkLatency(findings, all);
         return all;
     }
 

@@ -6,10 +6,14 @@ import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection.End;
+import io.carillon.simulation.random.client.Session;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Delivery;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Health;
 import io.carillon.simulation.random.history.Inbox;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
@@ -88,6 +92,7 @@ public final class Streams implements Workload {
             if (reader.equals(follower)) {
                 checkNoFalseGap(findings, matches);
                 checkGapCounts(findings, matches);
+                checkLatency(findings, matches);
             }
             check.noDuplicates(true);
             check.inOrder(message -> message.transmissions == 1 || !isRetentionDue(message, inbox));
@@ -134,6 +139,35 @@ public final class Streams implements Workload {
                     "got a stream-gap at",
                     gapTimes.first(),
                     "without a loss");
+        }
+    }
+
+    /** A reader at the end of the stream is woken for each message. Growth may delay it. */
+    private void checkLatency(Findings findings, Predicate<Published> matches) {
+        Session session = follower.session();
+        for (Published message : run.messages) {
+            if (!run.plan.has(Feature.PARTITIONS)
+                    && matches.test(message)
+                    && session.inbox.has(message)
+                    && session.hadTime(message.routedBy())) {
+                long deadline = session.deliveredBy(session.deliveredBy(message.routedBy()));
+                findings.owe(Obligation.PROMPT_DELIVERY)
+                        .unless(
+                                !run.health
+                                        .failover()
+                                        .isCalm(message.sentAt - Health.AFTERMATH_MILLIS, deadline),
+                                Excuse.POSTPONED)
+                        .unless(
+                                !run.health.wereAllShardsSteady(message.sentAt, deadline),
+                                Excuse.LEADER_CHANGE)
+                        .require(
+                                session.inbox.arrivalOf(message) <= deadline,
+                                follower,
+                                "did not get",
+                                message,
+                                "by",
+                                deadline);
+            }
         }
     }
 

@@ -19,6 +19,7 @@ public final class Subscribers implements Workload {
     private final List<Client> subscribers = new ArrayList<>();
     private final List<Client> changing = new ArrayList<>();
     private final List<Client> talking = new ArrayList<>();
+    private final List<Client> regrading = new ArrayList<>();
 
     public Subscribers(RunContext run, Clients clients) {
         this.run = run;
@@ -63,6 +64,8 @@ public final class Subscribers implements Workload {
 
     private void addWithOptions(Clients clients) {
         subscribers.add(clients.either("lossy").subscribe("data/+", QoS.AT_MOST_ONCE));
+        regrading.add(clients.either("regrader"));
+        add(regrading.getFirst());
         Client tiny = clients.either("tiny");
         tiny.options.version = MqttVersion.V5;
         tiny.options.maximumPacketSize = 1_000;
@@ -98,6 +101,8 @@ public final class Subscribers implements Workload {
 
     @Override
     public void start() {
+        regrading.forEach(
+                client -> run.repeat(6_000, () -> client.resubscribe(QoS.of(run.world.upTo(3)))));
         talking.forEach(client -> run.repeat(1_500, () -> talk(client)));
         changing.forEach(
                 client ->
