@@ -106,6 +106,8 @@ listeners:
       #ignoreSdkSuffix: false # example
       # Use neither auth.passwords.file nor stored passwords on this listener
       #ignorePasswords: false # example
+      # Use no authSources on this listener, neither for topics nor for logins
+      #ignoreSources: false # example
     #acl:
       # Overrides acl.file for this listener
       #file: acl.yaml # example
@@ -217,8 +219,8 @@ auth:
     #headerFile: accounts-header # example
     # Webhook request timeout
     #timeout: 3s
-    # Maximum concurrent webhook requests; further clients wait
-    #maxCalls: 64
+    # Maximum concurrent webhook requests; below it, the limit adapts to the service
+    #maxCalls: 256
     # How long a response is cached for the same client and password; off disables the cache
     #cache: 1m
     # Maximum number of cached responses
@@ -231,6 +233,10 @@ auth:
     #groupsSeparator: space # example
     # Response fields to treat as absent, so that their restrictions are not enforced
     #ignoredFields: acl # example
+    # How often the login of a connected client is repeated, which keeps its password in memory; or off
+    #loginRecheck: 10m
+    # No client has a one-time password, so a rejected recheck always disconnects
+    #reusablePasswords: false
 
 # Further token issuers, each with the keys of auth.jwt. Nothing is inherited.
 issuers:
@@ -331,14 +337,20 @@ authSources:
     #nextOnDeny: false
     # Timeout of a request or query
     #timeout: 3s
-    # Maximum concurrent requests of a node for logins, and as many for topics; further clients wait
-    #maxCalls: 64
-    # How long the result of a login is cached, or off
+    # Maximum concurrent requests of a node for logins, and as many for topics; below it, the limit adapts to the source
+    #maxCalls: 256
+    # How long an accepted login is cached, or off
     #loginCache: 1m
-    # How long a decision or rule is cached, or off; a connection may reuse it for another second
+    # How long a permission lasts, or off. Subscriptions, wills and superusers are rechecked at this interval; with off, every minute
     #aclCache: 1m
-    # Maximum entries in each of the two caches; each rule counts as one
-    #maxCacheEntries: 50000
+    # Maximum entries in each of the two caches; each rule counts as one. With auto, the sources share one entry per 2 KiB of heap, and each has at least 50,000
+    #maxCacheEntries: auto
+    # How often the login of a connected client is repeated, which keeps its password in memory; or off
+    #loginRecheck: 10m
+    # No client has a one-time password, so a rejected recheck always disconnects. Defaults to true only for a loginQuery that reads a hash from a table
+    #reusablePasswords: true # example
+    # Use the superuser request or query also for users that another method has authenticated
+    #superusersOfAllLogins: false
     #tls:
       # Connect over TLS
       #enabled: true # example; the default is false

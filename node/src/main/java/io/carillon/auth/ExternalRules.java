@@ -17,6 +17,15 @@ public interface ExternalRules {
     @Nullable AccessDecision decide(
             Identity client, Operation operation, @Nullable AccessDecision file);
 
+    /**
+     * Whether a denial rests on answers that are too old for one, so that the sources have to be
+     * asked again.
+     */
+    default boolean isDenialOutdated(
+            Identity client, Operation operation, @Nullable AccessDecision file) {
+        return false;
+    }
+
     /** Whether a source may allow what no local rule does. */
     boolean grantsTopics();
 

@@ -55,6 +55,10 @@ public record Grant(
         return new Grant(groups, publish, subscribe, expiry, others);
     }
 
+    public Grant withExpiry(@Nullable Instant other) {
+        return new Grant(groups, publish, subscribe, other, attributes);
+    }
+
     /** True if at most the expiry differs. */
     public boolean hasPermissionsOf(Grant other) {
         return equals(

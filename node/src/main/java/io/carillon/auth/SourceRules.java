@@ -17,8 +17,19 @@ public interface SourceRules {
         return 1;
     }
 
+    /** The same decision for every topic. */
+    record Constant(AccessDecision decision) implements SourceRules {
+        @Override
+        public AccessDecision decide(Identity client, Operation operation) {
+            return decision;
+        }
+    }
+
     static SourceRules always(boolean allowed, String by) {
-        AccessDecision decision = new AccessDecision(allowed, by);
-        return (_, _) -> decision;
+        return new Constant(new AccessDecision(allowed, by));
+    }
+
+    static SourceRules superuser(String source) {
+        return always(true, source + ": superuser");
     }
 }

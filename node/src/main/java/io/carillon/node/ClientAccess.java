@@ -33,7 +33,6 @@ import io.carillon.auth.source.SourceChain;
 import io.carillon.auth.source.SourceCheck;
 import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.auth.stored.StoredAccess;
-import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
@@ -70,6 +69,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +88,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
 
     private final IdentityProviders providers;
     private final BanCheck bans;
-    private final Optional<CredentialCheck> webhook;
+
     private final SourceChain sources;
     private final FailedAttempts failures;
     private final ListenerAcls rules;
@@ -142,18 +142,9 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         environment.startHashPool(),
                         timer,
                         parts);
-        webhook =
-                auth.webhook().isPresent()
-                        ? Optional.of(
-                                parts.add(
-                                        "webhook",
-                                        new WebhookCheck(
-                                                auth.webhook().get(),
-                                                clock,
-                                                failures,
-                                                this::isRestrictedGroup)))
-                        : Optional.empty();
-        sources = AuthSources.open(config, environment, passwords.pool(), parts);
+        sources =
+                AuthSources.open(
+                        config, environment, passwords.pool(), this::isRestrictedGroup, parts);
         Map<String, ListenerLogins.Methods> byListener = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
             AuthConfig effective = listener.access().applyTo(auth);
@@ -224,7 +215,11 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         access.completeLoginsWith(
                 (login, client) -> {
                     Login verified = withVerifiedNames(login);
-                    return sources.attach(verified, certified.addTo(client, verified));
+                    Identity complete = certified.addTo(client, verified);
+                    ListenerConfig listener = config.listeners().get(login.listener());
+                    return listener != null && listener.access().ignoreSources()
+                            ? complete
+                            : sources.attach(verified, complete);
                 });
         ScheduledFuture<?> ticks =
                 timer.scheduleWithFixedDelay(
@@ -284,8 +279,17 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                                     ? passwords.check(listener, true).withoutDecoy()
                                     : passwords.check(listener, more || trustsUnknownNames));
         }
-        webhook.filter(_ -> listener.offers(LoginMethod.WEBHOOK))
-                .ifPresent(check -> byName.put("webhook", _ -> check));
+        // The webhook leaves unknown and anonymous clients to the rest of the chain.
+        sources.webhook()
+                .filter(_ -> listener.offers(LoginMethod.WEBHOOK))
+                .ifPresent(
+                        source ->
+                                byName.put(
+                                        "webhook",
+                                        _ ->
+                                                new SourceCheck(
+                                                        source, sources, clock, failures, true,
+                                                        true)));
         for (SourceConfig each : auth.sources()) {
             if (each.authenticates()) {
                 byName.put(
@@ -293,6 +297,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         more ->
                                 new SourceCheck(
                                         sources.find(each.name()).orElseThrow(),
+                                        sources,
                                         clock,
                                         failures,
                                         more,
@@ -325,10 +330,12 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
      * Drops all cached answers of services and databases, and has connected clients checked again.
      */
     public void invalidateCaches() {
-        sources.invalidate();
-        if (webhook.orElse(null) instanceof WebhookCheck check) {
-            check.invalidate();
-        }
+        invalidateCaches(null);
+    }
+
+    /** The same for one user, or with null for all. */
+    public void invalidateCaches(@Nullable String user) {
+        sources.invalidate(user);
         stored.requestReview();
     }
 
@@ -414,7 +421,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         stored,
                         !sources.sources().isEmpty()
                                 || config.find(CertificateConfig.ATTRIBUTES).isPresent()
-                                || webhook.isPresent()
+                                || sources.webhook().isPresent()
                                 || !config.auth().issuers().isEmpty(),
                         config.get(AclKeys.WITHHOLD_TIMEOUT),
                         config.get(AclKeys.DELIVER_UNVERIFIED)));
@@ -442,9 +449,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     Map<String, ProviderStatus> providerStatuses() {
         Map<String, ProviderStatus> all = new HashMap<>(providers.statuses());
         sources.sources().forEach(each -> all.put(each.config().path(), each.status()));
-        if (webhook.orElse(null) instanceof WebhookCheck check) {
-            all.put("webhook", check.status());
-        }
+        sources.webhook().ifPresent(webhook -> all.put("webhook", webhook.status()));
         return all;
     }
 

@@ -9,7 +9,7 @@ import io.carillon.auth.jwt.KeyFiles;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.remote.RemoteService;
-import io.carillon.auth.webhook.WebhookCheck;
+import io.carillon.auth.webhook.HttpService;
 import io.carillon.certificate.CertificateChecks;
 import io.carillon.certificate.CertificateProblem;
 import io.carillon.config.CarillonConfig;
@@ -109,14 +109,14 @@ public final class FileCheck {
         parse(
                 "auth.http.headerFile",
                 config.auth().webhook().flatMap(WebhookConfig::headerFile),
-                WebhookCheck::header);
+                HttpService::header);
         for (SourceConfig source : config.auth().sources()) {
             parse(source.path() + ".tls", source.tls(), RemoteFiles::context);
             parse(
                     source.path(),
                     source.backend().secretFile(),
                     source.backend() instanceof HttpSourceConfig
-                            ? WebhookCheck::header
+                            ? HttpService::header
                             : RemoteFiles::secret);
         }
         for (ListenerConfig listener : config.listeners().values()) {

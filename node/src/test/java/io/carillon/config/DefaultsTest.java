@@ -57,9 +57,11 @@ final class DefaultsTest {
             auth.clientId ANY
             auth.http.allTopicsIf ABSENT
             auth.http.cache 60000
+            auth.http.loginRecheck 10m
             auth.http.maxCacheEntries 10000
-            auth.http.maxCalls 64
+            auth.http.maxCalls 256
             auth.http.noAnswer DENY
+            auth.http.reusablePasswords false
             auth.http.timeout 3000
             auth.jwt.absentGroups UNKNOWN
             auth.jwt.clockSkew 30000

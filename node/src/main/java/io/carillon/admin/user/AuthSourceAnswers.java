@@ -31,10 +31,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tests this node's authentication sources, and invalidates their caches. Blocks. */
-public record AuthSourceAnswers(String node, SourceChain chain, Runnable invalidate) {
+public record AuthSourceAnswers(
+        String node, SourceChain chain, Consumer<@Nullable String> invalidate) {
     /** Within the time for which the calling node waits. */
     private static final long TIMEOUT_SECONDS = 4;
 
@@ -42,8 +44,8 @@ public record AuthSourceAnswers(String node, SourceChain chain, Runnable invalid
         handlers.on(TestAuthSourceRequest.class, this::test);
         handlers.on(
                 InvalidateAuthCacheRequest.class,
-                _ -> {
-                    invalidate.run();
+                request -> {
+                    invalidate.accept(request.getUser().isEmpty() ? null : request.getUser());
                     return AuthSourceReport.newBuilder()
                             .addResults(result("ok", "").setNode(node).setStep("invalidate"))
                             .build();
@@ -149,7 +151,7 @@ public record AuthSourceAnswers(String node, SourceChain chain, Runnable invalid
     }
 
     private static CompletableFuture<AuthSourceResult.Builder> status(AuthSource source) {
-        String failure = source.status().failure();
+        String failure = source.lastFailure();
         return source.backend()
                 .probe()
                 .map(probe -> probe.thenApply(_ -> result("ok", "the queries are valid")))

@@ -111,7 +111,18 @@ record LayeredAcl(@Nullable AclFile file, StoredRules stored, boolean storedRule
                 }
             }
         }
-        AccessDecision answer = external.decide(identity, operation, byFile);
+        AccessDecision decision =
+                withLocalAllowRules(
+                        identity, operation, external.decide(identity, operation, byFile));
+        return !decision.allowed()
+                        && !decision.isPending()
+                        && external.isDenialOutdated(identity, operation, byFile)
+                ? AccessDecision.pending("the denial of the authSources has expired")
+                : decision;
+    }
+
+    private AccessDecision withLocalAllowRules(
+            Identity identity, Operation operation, @Nullable AccessDecision answer) {
         if (answer != null
                 && (!answer.allowed()
                         || (answer.isByRule() && storedRulesAllow)

@@ -10,6 +10,7 @@ import io.carillon.auth.KeyedHash;
 import io.carillon.auth.Proof;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.remote.CallLimiter;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.IntrospectionConfig;
@@ -87,10 +88,8 @@ final class Introspection implements AutoCloseable {
                                 : CompletableFuture.completedFuture(config.service().url());
         this.service = new RemoteService(config.service());
         this.calls =
-                new CallLimiter(
-                        config.callsMax(),
-                        TimeUnit.MILLISECONDS.toNanos(config.service().timeoutMillis()),
-                        System::nanoTime);
+                CallLimiter.forLogins(
+                        config.callsMax(), config.service().timeoutMillis(), System::nanoTime);
         long cacheNanos = TimeUnit.MILLISECONDS.toNanos(config.cacheMillis());
         this.valid = new AnswerCache<>(cacheNanos, config.cacheEntriesMax(), System::nanoTime);
         this.lastActive =
@@ -131,21 +130,17 @@ final class Introspection implements AutoCloseable {
                     inFlight.remove(key);
                     result.complete(verdict);
                 };
-        calls.take(
-                () ->
-                        Thread.startVirtualThread(
-                                () -> {
-                                    Verdict verdict = request(token, key);
-                                    calls.done();
-                                    finish.accept(verdict);
-                                }),
+        calls.submit(
+                permit ->
+                        Thread.startVirtualThread(() -> finish.accept(request(token, key, permit))),
                 () ->
                         finish.accept(
                                 unavailable(key, "too many tokens are awaiting introspection")));
         return result;
     }
 
-    private Verdict request(String token, String key) {
+    private Verdict request(String token, String key, CallLimiter.Permit permit) {
+        int status = 0;
         try {
             // Read each time, so that a rotated secret needs no reload.
             String secret = ClientSecret.read(config.clientSecretFile());
@@ -166,7 +161,8 @@ final class Introspection implements AutoCloseable {
                             .POST(HttpRequest.BodyPublishers.ofString(form))
                             .build();
             HttpResponse<String> response = service.exchange(request).join();
-            if (!RemoteService.isOutage(response.statusCode())) {
+            status = response.statusCode();
+            if (!RemoteService.isOutage(status)) {
                 lastActive.remove(key);
                 reached.complete(true);
             }
@@ -189,6 +185,7 @@ final class Introspection implements AutoCloseable {
                 used.complete(true);
             }
             failure = null;
+            permit.release(null);
             return verdict;
         } catch (AuthException | ParseException | RuntimeException e) {
             failedAt = System.nanoTime();
@@ -196,6 +193,7 @@ final class Introspection implements AutoCloseable {
                     "token introspection at " + service + " failed: " + AuthException.describe(e);
             failure = cause;
             LOG.error("{}; check the provider and the client secret", cause);
+            permit.release(status == 0 ? CallFailure.of(e) : CallFailure.ofStatus(status));
             return unavailable(key, "the identity provider is unavailable");
         }
     }
@@ -245,6 +243,7 @@ final class Introspection implements AutoCloseable {
 
     /** Probes a failed endpoint, so that its status recovers without a login. */
     void tick() {
+        calls.dispatch();
         if (failure != null && System.nanoTime() - failedAt >= KeyCache.PAUSE_NANOS) {
             var _ = probe();
         }

@@ -33,7 +33,7 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
 
     /** Introspections for addresses with many invalid tokens, which must not crowd out others. */
     private final CallLimiter throttledIntrospections =
-            new CallLimiter(4, TimeUnit.SECONDS.toNanos(4), System::nanoTime);
+            CallLimiter.forLogins(4, 4_000, System::nanoTime);
 
     /** Verifying takes a tenth of a millisecond, or several: event loops have other clients. */
     private final ThreadPoolExecutor workers;
@@ -167,14 +167,17 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
                 introspect(password, login, answer);
                 return;
             }
-            Consumer<Optional<AuthResult.Final>> release =
-                    verdict -> {
-                        // Not inline: cached verdicts would recurse through the whole queue.
-                        Thread.startVirtualThread(throttledIntrospections::done);
-                        answer.accept(verdict);
-                    };
-            throttledIntrospections.take(
-                    () -> introspect(password, login, release),
+            throttledIntrospections.submit(
+                    permit ->
+                            introspect(
+                                    password,
+                                    login,
+                                    verdict -> {
+                                        // Not inline: cached verdicts would recurse through the
+                                        // whole queue.
+                                        Thread.startVirtualThread(() -> permit.release(null));
+                                        answer.accept(verdict);
+                                    }),
                     () -> answer.accept(Optional.of(failures.heldOff())));
         }
 

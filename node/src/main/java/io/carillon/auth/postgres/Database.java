@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.source.RequestValues;
 import io.carillon.auth.source.UnsendableValue;
 import io.carillon.config.auth.ClientTemplate;
@@ -26,11 +27,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -42,8 +45,19 @@ final class Database implements AutoCloseable {
     /** The SQLSTATE class of a value that does not fit its type. */
     private static final String DATA_EXCEPTION = "22";
 
+    /** The SQLSTATEs of a parameter whose type does not fit, or cannot be inferred. */
+    private static final Set<String> TYPE_ERRORS =
+            Set.of("42883", "42804", "42725", "42846", "42P18", "42P08");
+
+    /** The queries that need their parameters as in PREPARE: without a type, and each only once. */
+    private final Set<ClientTemplate> inferring = ConcurrentHashMap.newKeySet();
+
     private final HikariDataSource pool;
     private final int timeoutSeconds;
+
+    private interface StatementTask<T> {
+        T run(PreparedStatement statement) throws SQLException;
+    }
 
     /** NULL values are absent. Those of the {@code binary} (bytea) columns are in hexadecimal. */
     record Rows(List<String> columns, Set<String> binary, List<Map<String, String>> values) {
@@ -103,15 +117,17 @@ final class Database implements AutoCloseable {
 
     Rows query(String key, ClientTemplate query, RequestValues values, int rowsMax)
             throws AuthException {
-        try (Connection connection = pool.getConnection();
-                PreparedStatement statement =
-                        connection.prepareStatement(SqlText.prepared(query))) {
-            bind(statement, query, values::get);
-            statement.setMaxRows(rowsMax);
-            statement.setQueryTimeout(timeoutSeconds);
-            try (ResultSet result = statement.executeQuery()) {
-                return read(result);
-            }
+        try {
+            return execute(
+                    query,
+                    values::get,
+                    statement -> {
+                        statement.setMaxRows(rowsMax);
+                        statement.setQueryTimeout(timeoutSeconds);
+                        try (ResultSet result = statement.executeQuery()) {
+                            return read(result);
+                        }
+                    });
         } catch (SQLException e) {
             if (isCausedByParameter(e)) {
                 throw new UnsendableValue("a value does not fit its type in " + key);
@@ -131,28 +147,66 @@ final class Database implements AutoCloseable {
 
     /** Has the server check a query without running it. Returns its columns. */
     List<String> describe(String key, ClientTemplate query) throws AuthException {
-        try (Connection connection = pool.getConnection();
-                PreparedStatement statement =
-                        connection.prepareStatement(SqlText.prepared(query))) {
-            bind(statement, query, _ -> "0");
-            ResultSetMetaData columns = statement.getMetaData();
-            return columns == null ? List.of() : names(columns);
+        try {
+            return execute(
+                    query,
+                    _ -> "0",
+                    statement -> {
+                        ResultSetMetaData columns = statement.getMetaData();
+                        return columns == null ? List.of() : names(columns);
+                    });
         } catch (SQLException e) {
             throw failure(key, e);
         }
     }
 
+    /** Tries both ways to pass the parameters, and remembers the one that the server accepts. */
+    private <T> T execute(ClientTemplate query, UnaryOperator<String> values, StatementTask<T> task)
+            throws SQLException {
+        boolean infers = inferring.contains(query);
+        try {
+            return execute(query, infers, values, task);
+        } catch (SQLException e) {
+            if (!TYPE_ERRORS.contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            T result = execute(query, !infers, values, task);
+            var _ = infers ? inferring.remove(query) : inferring.add(query);
+            return result;
+        }
+    }
+
+    private <T> T execute(
+            ClientTemplate query,
+            boolean infers,
+            UnaryOperator<String> values,
+            StatementTask<T> task)
+            throws SQLException {
+        try (Connection connection = pool.getConnection();
+                PreparedStatement statement =
+                        connection.prepareStatement(
+                                infers
+                                        ? SqlText.withSharedParameters(query)
+                                        : SqlText.prepared(query))) {
+            bind(statement, query, infers, values);
+            return task.run(statement);
+        }
+    }
+
     /** Texts have no declared type, so that they also compare with uuid and inet columns. */
     private static void bind(
-            PreparedStatement statement, ClientTemplate query, UnaryOperator<String> values)
+            PreparedStatement statement,
+            ClientTemplate query,
+            boolean infers,
+            UnaryOperator<String> values)
             throws SQLException {
         int index = 0;
-        for (String field : query.fields()) {
+        for (String field : infers ? new LinkedHashSet<>(query.fields()) : query.fields()) {
             String value = values.apply(field);
             if (value.indexOf(0) >= 0) {
                 throw new UnsendableValue("${" + field + "} contains U+0000");
             }
-            if (ClientTemplate.NUMBERS.contains(field)) {
+            if (!infers && ClientTemplate.NUMBERS.contains(field)) {
                 statement.setInt(++index, Integer.parseInt(value));
             } else {
                 statement.setObject(++index, value, Types.OTHER);
@@ -192,12 +246,25 @@ final class Database implements AutoCloseable {
     /** The pool's timeout has the reason as its cause. A data exception may quote a password. */
     private static AuthException failure(String key, SQLException error) {
         SQLException cause = error.getCause() instanceof SQLException inner ? inner : error;
-        return new AuthException(
-                key
-                        + ": "
-                        + (String.valueOf(cause.getSQLState()).startsWith(DATA_EXCEPTION)
-                                ? "invalid data, SQLSTATE " + cause.getSQLState()
-                                : Masking.urlsIn(String.valueOf(cause.getMessage()))));
+        return kind(error)
+                .exception(
+                        key
+                                + ": "
+                                + (String.valueOf(cause.getSQLState()).startsWith(DATA_EXCEPTION)
+                                        ? "invalid data, SQLSTATE " + cause.getSQLState()
+                                        : Masking.urlsIn(String.valueOf(cause.getMessage()))));
+    }
+
+    /** Source: PostgreSQL's documentation, appendix A. The pool's own timeout has no SQLSTATE. */
+    private static CallFailure kind(SQLException error) {
+        String state = error.getSQLState();
+        if (state == null || state.startsWith("53")) {
+            return CallFailure.BUSY;
+        }
+        if (state.equals("57014")) {
+            return CallFailure.TIMEOUT;
+        }
+        return state.matches("(08|28|3D|42|57).*") ? CallFailure.UNREACHABLE : CallFailure.ERROR;
     }
 
     @Override

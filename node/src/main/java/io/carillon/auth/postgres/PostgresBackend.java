@@ -8,6 +8,7 @@ import io.carillon.auth.acl.ReturnedRules;
 import io.carillon.auth.password.ForeignHashes;
 import io.carillon.auth.password.HashPool;
 import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.source.BlockingBackend;
 import io.carillon.auth.source.LoginAnswer;
 import io.carillon.auth.source.LoginAnswer.Result;
@@ -56,6 +57,17 @@ public final class PostgresBackend extends BlockingBackend {
 
     @Override
     protected LoginAnswer askLogin(RequestValues values) throws AuthException {
+        return askLogin(values, null);
+    }
+
+    @Override
+    public CompletableFuture<LoginAnswer> recheck(RequestValues values, LoginAnswer previous) {
+        return start(() -> askLogin(values, previous.matchedHash()));
+    }
+
+    /** A hash that the password has matched before is not computed again. */
+    private LoginAnswer askLogin(RequestValues values, @Nullable String matchedHash)
+            throws AuthException {
         Database.Rows rows;
         try {
             rows = database.query(LOGIN, config.login().orElseThrow(), values, 1);
@@ -68,16 +80,21 @@ public final class PostgresBackend extends BlockingBackend {
         }
         Map<String, String> row = rows.values().getFirst();
         String hash = storedHash(rows, hashColumn);
+        if (hash == null) {
+            return LoginAnswer.of(Result.DENY, hashColumn + " is NULL");
+        }
+        String salted = hash + '\0' + row.getOrDefault("salt", "");
         Optional<String> mismatch =
-                hash == null
-                        ? Optional.of(hashColumn + " is NULL")
+                salted.equals(matchedHash)
+                        ? Optional.empty()
                         : verify(hash, rows.bytes("salt"), values.password());
         if (mismatch.isPresent()) {
             return LoginAnswer.of(Result.DENY, mismatch.get());
         }
         LoginAnswer answer =
-                new LoginAnswer(Result.ALLOW, "the password matches", grant(row), null);
-        return isTrue(row.get("is_superuser")) || isSuperuser(values)
+                new LoginAnswer(
+                        Result.ALLOW, "the password matches", grant(row), null, null, salted);
+        return isTrue(row.get("is_superuser")) || askSuperuser(values)
                 ? answer.asSuperuser(source.path())
                 : answer;
     }
@@ -100,7 +117,7 @@ public final class PostgresBackend extends BlockingBackend {
                 () -> result.complete(mismatch(hash, salt, password)),
                 () ->
                         result.completeExceptionally(
-                                new AuthException(
+                                CallFailure.BUSY.exception(
                                         "too many passwords to verify; add CPU cores or nodes")));
         return result.join();
     }
@@ -115,7 +132,8 @@ public final class PostgresBackend extends BlockingBackend {
         }
     }
 
-    private boolean isSuperuser(RequestValues values) throws AuthException {
+    @Override
+    protected boolean askSuperuser(RequestValues values) throws AuthException {
         if (config.superuser().isEmpty()) {
             return false;
         }

@@ -65,8 +65,9 @@ public final class AnswerCache<T> {
         return answers.size();
     }
 
-    /** Replacing a cache by this, unlike clearing it, also discards the answers in flight. */
-    public AnswerCache<T> emptyCopy() {
-        return new AnswerCache<>(ageNanosMax, weightMax, nanoTime);
+    public synchronized void clear() {
+        answers.clear();
+        byAge.clear();
+        weight = 0;
     }
 }

@@ -3,66 +3,132 @@ package io.carillon.auth.remote;
 import io.carillon.loop.AnyThread;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets some calls run at once; further ones wait in their order. Who has waited for too long, or
- * finds too many ahead, is told so: its client has given up.
+ * Runs calls to a service within an {@link AdaptiveLimit}, and queues the others. The queue is FIFO
+ * until calls expire in it. Then it is LIFO, so that the service works for clients that are still
+ * waiting.
  */
 @AnyThread
 public final class CallLimiter {
+    /**
+     * With the default timeouts, a login still gets its answer within {@code mqtt.connectTimeout}.
+     */
+    private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(6_500);
+
+    /** A shorter wait is a burst, not a backlog. */
+    private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final int WAITING_MAX = 10_000;
 
-    private record Waiting(Runnable call, Runnable late, long sinceNanos) {}
+    /** The slot of a running call. */
+    public interface Permit {
+        /**
+         * Call once, and not from within the start of the call. The failure is null if the service
+         * answered.
+         */
+        void release(@Nullable CallFailure failure);
+    }
 
-    private final int runningMax;
-    private final long waitNanosMax;
+    private record Waiting(Consumer<Permit> call, Runnable late, long sinceNanos) {}
+
+    private final AdaptiveLimit limit;
     private final LongSupplier nanoTime;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int running;
+    private long lastExpiry;
+    private long lastBacklog;
 
-    public CallLimiter(int runningMax, long waitNanosMax, LongSupplier nanoTime) {
-        this.runningMax = runningMax;
-        this.waitNanosMax = waitNanosMax;
+    private CallLimiter(
+            int callsMax, long timeoutMillis, double queueingShare, LongSupplier nanoTime) {
+        long now = nanoTime.getAsLong();
         this.nanoTime = nanoTime;
+        limit =
+                new AdaptiveLimit(
+                        callsMax, TimeUnit.MILLISECONDS.toNanos(timeoutMillis), queueingShare, now);
+        lastExpiry = now - WAIT_NANOS_MAX;
+        lastBacklog = lastExpiry;
+    }
+
+    public static CallLimiter forLogins(int callsMax, long timeoutMillis, LongSupplier nanoTime) {
+        return new CallLimiter(callsMax, timeoutMillis, 0.25, nanoTime);
     }
 
     /**
-     * Runs a call, now or when it is its turn.
-     *
-     * @param call must not wait, and lead to one {@link #done}, later
-     * @param late runs instead if its turn does not come in time
+     * Tolerates more latency, so that connected clients go first at a service that also checks
+     * logins.
      */
-    public void take(Runnable call, Runnable late) {
-        boolean now;
-        synchronized (this) {
-            now = running < runningMax;
-            if (now) {
-                running++;
-            } else if (waiting.size() < WAITING_MAX) {
-                waiting.add(new Waiting(call, late, nanoTime.getAsLong()));
-                return;
-            }
-        }
-        (now ? call : late).run();
+    public static CallLimiter forTopics(int callsMax, long timeoutMillis, LongSupplier nanoTime) {
+        return new CallLimiter(callsMax, timeoutMillis, 0.4, nanoTime);
     }
 
-    /** A call has ended. */
-    public void done() {
-        while (true) {
-            Waiting next;
-            synchronized (this) {
-                next = waiting.poll();
-                if (next == null) {
-                    running--;
-                    return;
-                }
-            }
-            if (nanoTime.getAsLong() - next.sinceNanos < waitNanosMax) {
-                next.call.run();
-                return;
-            }
-            next.late.run();
+    /**
+     * Runs a call now or later.
+     *
+     * @param call must not block
+     * @param late runs instead if the call expires in the queue, or the queue overflows
+     */
+    public void submit(Consumer<Permit> call, Runnable late) {
+        synchronized (this) {
+            waiting.add(new Waiting(call, late, nanoTime.getAsLong()));
         }
+        dispatch();
+    }
+
+    /** Starts and expires queued calls. */
+    public void dispatch() {
+        for (Runnable step = nextStep(); step != null; step = nextStep()) {
+            step.run();
+        }
+    }
+
+    private synchronized @Nullable Runnable nextStep() {
+        if (waiting.isEmpty()) {
+            return null;
+        }
+        long now = nanoTime.getAsLong();
+        long longestWait = now - waiting.getFirst().sinceNanos();
+        if (longestWait >= BACKLOG_NANOS) {
+            lastBacklog = now;
+        }
+        if (longestWait >= WAIT_NANOS_MAX || waiting.size() > WAITING_MAX) {
+            lastExpiry = now;
+            return waiting.removeFirst().late();
+        }
+        if (running >= limit.get(now)) {
+            return null;
+        }
+        running++;
+        Waiting next =
+                now - lastExpiry < WAIT_NANOS_MAX ? waiting.removeLast() : waiting.removeFirst();
+        return () -> next.call().accept(failure -> release(now, failure));
+    }
+
+    private void release(long startNanos, @Nullable CallFailure failure) {
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            running--;
+            if (failure == null) {
+                limit.answered(now, now - startNanos);
+            } else if (!waiting.isEmpty()
+                    && (failure == CallFailure.BUSY || failure == CallFailure.TIMEOUT)) {
+                limit.overloaded(now, running);
+            }
+        }
+        dispatch();
+    }
+
+    /** Whether less than half of the limit is in use. */
+    public synchronized boolean hasSpareCapacity() {
+        return 2 * running < limit.get(nanoTime.getAsLong());
+    }
+
+    /** Whether calls have had to queue in the last few seconds. */
+    public synchronized boolean isBacklogged() {
+        return nanoTime.getAsLong() - lastBacklog < WAIT_NANOS_MAX;
     }
 }

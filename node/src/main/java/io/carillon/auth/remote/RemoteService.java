@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteService implements AutoCloseable {
     private static final long ANSWER_BYTES_MAX = 1 << 20;
     private static final int OK = 200;
-    private static final String JSON = "application/json";
 
     private final RemoteConfig config;
     private final HttpClient client;
@@ -59,22 +57,6 @@ public final class RemoteService implements AutoCloseable {
                 .map(ProxySelector::of)
                 .ifPresent(builder::proxy);
         this.client = builder.build();
-    }
-
-    /**
-     * Asks with a JSON document. Returns the response, whatever its status.
-     *
-     * @param headers names and values in turn
-     */
-    public CompletableFuture<HttpResponse<String>> post(String json, String... headers) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(config.url())
-                        .header("Accept", JSON)
-                        .header("Content-Type", JSON);
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return exchange(request.POST(BodyPublishers.ofString(json)).build());
     }
 
     /** The response, whatever its status. */

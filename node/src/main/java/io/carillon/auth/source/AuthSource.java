@@ -5,19 +5,25 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.Operation;
 import io.carillon.auth.ProviderStatus;
 import io.carillon.auth.SourceRules;
+import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallLimiter;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.loop.AnyThread;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A configured service or database behind its caches. */
 @AnyThread
 public final class AuthSource {
+    private static final long UNCACHED_RECHECK_MILLIS = 60_000;
+
     private final SourceConfig config;
+    private final DecisionClock clock;
+    private final FailingTopics failing;
     private final SourceBackend backend;
     private final List<String> aclFields;
     private final boolean authorizes;
@@ -43,22 +49,45 @@ public final class AuthSource {
     public AuthSource(
             SourceConfig config,
             SourceBackend backend,
-            LongSupplier nanoTime,
+            int cacheEntries,
+            DecisionClock clock,
             Executor background) {
         this.config = config;
         this.backend = backend;
+        this.clock = clock;
         authorizes = config.authorizes();
         aclFields = config.backend().aclFields().orElse(List.of());
         logins =
                 new SourceCalls<>(
-                        config,
-                        config.loginCacheMillis(),
+                        config.path(),
+                        CallLimiter.forLogins(
+                                config.callsMax(), config.timeoutMillis(), clock::elapsed),
+                        new AnswerCache<>(
+                                TimeUnit.MILLISECONDS.toNanos(config.loginCacheMillis()),
+                                cacheEntries,
+                                clock::elapsed),
                         LoginAnswer::weight,
-                        nanoTime,
+                        clock,
                         background);
         topics =
                 new SourceCalls<>(
-                        config, config.aclCacheMillis(), SourceRules::weight, nanoTime, background);
+                        config.path(),
+                        CallLimiter.forTopics(
+                                config.callsMax(), config.timeoutMillis(), clock::elapsed),
+                        new AnswerCache<>(
+                                TimeUnit.MILLISECONDS.toNanos(config.aclCacheMillis()),
+                                cacheEntries,
+                                clock::elapsed),
+                        SourceRules::weight,
+                        clock,
+                        background);
+        failing = new FailingTopics(this, clock);
+    }
+
+    /** How long a connection may keep a permission without a recheck. */
+    long permissionNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(
+                config.aclCacheMillis() == 0 ? UNCACHED_RECHECK_MILLIS : config.aclCacheMillis());
     }
 
     public SourceConfig config() {
@@ -81,16 +110,73 @@ public final class AuthSource {
         return topics;
     }
 
-    @Nullable SourceRules cachedRules(RequestValues values) {
-        return topics.cached(values.cacheKey(aclFields));
+    /** With {@code asksSuperuser}, a superuser needs no answer about the topic. */
+    @Nullable Dated<SourceRules> cachedRules(
+            RequestValues values, boolean asksSuperuser, long notBefore) {
+        if (asksSuperuser) {
+            Dated<SourceRules> flag = topics.cached(superuserKey(values), notBefore);
+            if (flag == null || !flag.value().equals(SourceRules.NONE)) {
+                return flag;
+            }
+        }
+        return topics.cached(values.cacheKey(aclFields), notBefore);
     }
 
-    CompletableFuture<SourceRules> rules(RequestValues values) {
+    CompletableFuture<Dated<SourceRules>> rules(
+            Identity client, RequestValues values, boolean asksSuperuser, long notBefore) {
+        if (asksSuperuser) {
+            return superuser(values, notBefore)
+                    .thenCompose(
+                            flag ->
+                                    flag.value().equals(SourceRules.NONE)
+                                            ? rules(client, values, false, notBefore)
+                                                    .thenApply(
+                                                            rules ->
+                                                                    new Dated<>(
+                                                                            rules.value(),
+                                                                            Math.min(
+                                                                                    flag.askedAt(),
+                                                                                    rules
+                                                                                            .askedAt()),
+                                                                            0))
+                                            : CompletableFuture.completedFuture(flag));
+        }
         String key = values.cacheKey(aclFields);
-        SourceRules known = topics.cached(key);
-        return known == null
-                ? topics.fetch(key, () -> uncachedRules(values))
-                : CompletableFuture.completedFuture(known);
+        CompletableFuture<Dated<SourceRules>> answer =
+                topics.get(key, notBefore, () -> uncachedRules(values));
+        if (!aclFields.contains("topic")) {
+            return answer; // a failure concerns all of the client's topics
+        }
+        return answer.thenApply(
+                        rules -> {
+                            AccessDecision decision =
+                                    rules.value().decide(client, values.operation());
+                            failing.answered(key, values, decision != null && decision.allowed());
+                            return rules;
+                        })
+                .exceptionallyCompose(error -> failing.isolate(key, values, error));
+    }
+
+    CompletableFuture<Dated<SourceRules>> fetchRules(RequestValues values) {
+        return topics.fetch(values.cacheKey(aclFields), clock.now(), () -> uncachedRules(values));
+    }
+
+    /** Rules that allow everything, or {@link SourceRules#NONE}. */
+    CompletableFuture<Dated<SourceRules>> superuser(RequestValues values, long notBefore) {
+        return topics.get(
+                superuserKey(values),
+                notBefore,
+                () ->
+                        backend.superuser(values)
+                                .thenApply(
+                                        is ->
+                                                is
+                                                        ? SourceRules.superuser(config.path())
+                                                        : SourceRules.NONE));
+    }
+
+    private String superuserKey(RequestValues values) {
+        return "superuser " + values.cacheKey(config.backend().superuserFields());
     }
 
     public CompletableFuture<SourceRules> uncachedRules(RequestValues values) {
@@ -112,23 +198,31 @@ public final class AuthSource {
             backend.probe()
                     .ifPresent(
                             result -> {
-                                var _ =
-                                        result.whenComplete(
-                                                (_, error) -> {
-                                                    if (config.authenticates()) {
-                                                        logins.report(error);
-                                                    }
-                                                    if (config.authorizes()) {
-                                                        topics.report(error);
-                                                    }
-                                                    probing.set(false);
-                                                });
+                                var _ = result.whenComplete((_, error) -> probed(error));
                             });
         }
     }
 
+    private void probed(@Nullable Throwable error) {
+        for (SourceHealth health : List.of(logins.health, topics.health)) {
+            if (error == null) {
+                health.answered();
+            } else {
+                health.failed("", error);
+            }
+        }
+        probing.set(false);
+    }
+
+    /** Null if the last login and the last topic request were answered. */
+    public @Nullable String lastFailure() {
+        String failure = logins.health.lastFailure();
+        return failure == null ? topics.health.lastFailure() : failure;
+    }
+
     public ProviderStatus status() {
-        String failure = logins.failure();
-        return new ProviderStatus(failure == null ? topics.failure() : failure, null);
+        String outage = config.authenticates() ? logins.health.outage() : null;
+        return new ProviderStatus(
+                outage == null && authorizes ? topics.health.outage() : outage, null);
     }
 }

@@ -19,6 +19,22 @@ public abstract class BlockingBackend implements SourceBackend {
 
     protected abstract SourceRules askRules(RequestValues values) throws AuthException;
 
+    protected boolean askSuperuser(RequestValues values) throws AuthException {
+        return false;
+    }
+
+    @Override
+    public final CompletableFuture<Boolean> superuser(RequestValues values) {
+        return start(
+                () -> {
+                    try {
+                        return askSuperuser(values);
+                    } catch (UnsendableValue _) {
+                        return false;
+                    }
+                });
+    }
+
     @Override
     public final CompletableFuture<LoginAnswer> login(RequestValues values) {
         return start(

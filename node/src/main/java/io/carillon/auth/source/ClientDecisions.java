@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +48,16 @@ public final class ClientDecisions implements ExternalRules {
 
     private final SourceChain chain;
     private final Login login;
-    private final int invalidationsAtLogin;
-    private final @Nullable SourceProof proof;
+    private final long connectedAt;
+    private final @Nullable SourceLogin proof;
     private final Map<String, Subscribed> subscriptions = new ConcurrentHashMap<>(2);
     private volatile @Nullable Inquiry pinned;
 
     ClientDecisions(SourceChain chain, Login login, Identity client) {
         this.chain = chain;
-        invalidationsAtLogin = chain.invalidations();
+        connectedAt = chain.clock().now();
         this.login = login.withPassword(null);
-        proof = client.proof() instanceof SourceProof own ? own : null;
+        proof = client.proof() instanceof SourceLogin own ? own : null;
     }
 
     public static @Nullable ClientDecisions of(Identity client) {
@@ -66,7 +67,77 @@ public final class ClientDecisions implements ExternalRules {
     /** Runs a check, and asks the sources that it needs. Fails if one is unavailable. */
     public CompletableFuture<Inquiry> inquire(
             Identity client, Function<Identity, AccessDecision> check) {
-        return new Inquiry(this).run(client, check);
+        return inquire(client, 0, check);
+    }
+
+    /** The same, without answers that were requested before that time. */
+    public CompletableFuture<Inquiry> inquire(
+            Identity client, long notBefore, Function<Identity, AccessDecision> check) {
+        return new Inquiry(this, client.userName(), notBefore).run(client, check);
+    }
+
+    CompletableFuture<Dated<SourceRules>> ask(
+            int position, Identity client, Operation operation, long notBefore) {
+        AuthSource source = chain.sources().get(position);
+        return source.rules(
+                client, values(client, operation), asksSuperuser(source, client), notBefore);
+    }
+
+    private Answers cached(Identity client, Operation operation, long notBefore) {
+        return position -> {
+            AuthSource source = chain.sources().get(position);
+            Dated<SourceRules> known =
+                    source.cachedRules(
+                            values(client, operation),
+                            asksSuperuser(source, client),
+                            Math.max(notBefore, chain.clock().invalidatedAt(client.userName())));
+            return known == null ? null : known.value();
+        };
+    }
+
+    private boolean asksSuperuser(AuthSource source, Identity client) {
+        return source.config().superusersOfAllLogins()
+                && client.userName() != null
+                && !isOwnClientOf(source);
+    }
+
+    private boolean isOwnClientOf(AuthSource source) {
+        return proof != null && proof.source().name().equals(source.config().name());
+    }
+
+    /** A denial is brief, and never carries over from an earlier connection. */
+    long denialsNotBefore(long now) {
+        return Math.max(connectedAt, now - DecisionClock.DENIAL_NANOS);
+    }
+
+    CompletableFuture<?> confirmLogin() {
+        return proof == null ? CompletableFuture.completedFuture(true) : proof.confirm();
+    }
+
+    @Override
+    public boolean isDenialOutdated(
+            Identity client, Operation operation, @Nullable AccessDecision file) {
+        Inquiry current = pinned;
+        if (!(operation instanceof Operation.Publish)
+                || (current != null && current.isAbout(operation))) {
+            return false; // an inquiry has confirmed it
+        }
+        AccessDecision recent =
+                evaluate(
+                        client,
+                        operation,
+                        file,
+                        cached(client, operation, denialsNotBefore(chain.clock().elapsed())));
+        return (recent != null && recent.isPending()) || (proof != null && !proof.isConfirmed());
+    }
+
+    /** How long this client may keep a subscription or will without a recheck. */
+    public long permissionNanos() {
+        return chain.sources().stream()
+                .filter(this::isAuthorizedBy)
+                .mapToLong(AuthSource::permissionNanos)
+                .min()
+                .orElse(TimeUnit.DAYS.toNanos(1));
     }
 
     /** Uses these answers for the message that waited for them; null releases them. */
@@ -79,8 +150,8 @@ public final class ClientDecisions implements ExternalRules {
         return subscriptions;
     }
 
-    public int invalidationsAtLogin() {
-        return invalidationsAtLogin;
+    public long connectedAt() {
+        return connectedAt;
     }
 
     public SourceChain chain() {
@@ -110,8 +181,7 @@ public final class ClientDecisions implements ExternalRules {
                 file,
                 current != null && current.isAbout(operation)
                         ? current::answer
-                        : source ->
-                                chain.sources().get(source).cachedRules(values(client, operation)));
+                        : cached(client, operation, 0));
     }
 
     /** Delivering a certificate needs the permission to subscribe to its original topic. */
@@ -156,10 +226,11 @@ public final class ClientDecisions implements ExternalRules {
     /** The first opinion decides: that of the login, then those of the chain. */
     @Nullable AccessDecision evaluate(
             Identity client, Operation operation, @Nullable AccessDecision file, Answers answers) {
+        SourceRules atLogin = proof == null ? null : proof.rules();
         AccessDecision decision =
-                proof == null || proof.rules() == null
+                proof == null || atLogin == null
                         ? null
-                        : weigh(proof.source(), proof.rules().decide(client, operation));
+                        : weigh(proof.source(), atLogin.decide(client, operation));
         List<AuthSource> sources = chain.sources();
         for (int i = 0; decision == null && i < sources.size(); i++) {
             if (i == chain.filePosition() && file != null && file.isByRule()) {
@@ -188,14 +259,11 @@ public final class ClientDecisions implements ExternalRules {
     }
 
     private boolean isAuthorizedBy(AuthSource source) {
-        SourceConfig config = source.config();
-        return source.authorizes()
-                && (!config.ownClientsOnly()
-                        || (proof != null && proof.source().name().equals(config.name())));
+        return source.authorizes() && (!source.config().ownClientsOnly() || isOwnClientOf(source));
     }
 
     /** Sources see the authenticated name and the final client ID, not those of CONNECT. */
-    RequestValues values(Identity client, Operation operation) {
+    private RequestValues values(Identity client, Operation operation) {
         return new RequestValues(
                 new Login(
                         client.clientId(),

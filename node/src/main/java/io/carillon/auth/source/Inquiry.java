@@ -5,6 +5,7 @@ import io.carillon.auth.ExternalRules;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Operation;
 import io.carillon.auth.SourceRules;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -16,33 +17,53 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inquiry implements ExternalRules {
     private final ClientDecisions owner;
-    private final int invalidations;
+    private final @Nullable String user;
+    private final long startedAt;
     private final @Nullable SourceRules[] answers;
+    private long notBefore;
+    private long askedAt;
+    private boolean confirmedDenial;
     private @Nullable Operation operation;
     private int missing;
     private AccessDecision decision = AccessDecision.pending("not asked yet");
 
-    Inquiry(ClientDecisions owner) {
+    Inquiry(ClientDecisions owner, @Nullable String user, long notBefore) {
         this.owner = owner;
-        invalidations = owner.chain().invalidations();
+        this.user = user;
+        startedAt = owner.chain().clock().now();
+        askedAt = startedAt;
+        this.notBefore = Math.max(notBefore, owner.chain().clock().invalidatedAt(user));
         answers = new @Nullable SourceRules[owner.chain().sources().size()];
     }
 
     /** Repeats the check with one more answer until it decides. */
     CompletableFuture<Inquiry> run(Identity client, Function<Identity, AccessDecision> check) {
         decision = check.apply(client.withExternal(this));
-        if (!decision.isPending()) {
+        if (decision.isPending()) {
+            return owner.ask(missing, client, Objects.requireNonNull(operation), notBefore)
+                    .thenCompose(
+                            answer -> {
+                                answers[missing] = answer.value();
+                                askedAt = Math.min(askedAt, answer.askedAt());
+                                return run(client, check);
+                            });
+        }
+        if (decision.allowed() || operation == null || confirmedDenial) {
             return CompletableFuture.completedFuture(this);
         }
-        return owner.chain()
-                .sources()
-                .get(missing)
-                .rules(owner.values(client, Objects.requireNonNull(operation)))
-                .thenCompose(
-                        answer -> {
-                            answers[missing] = answer;
-                            return run(client, check);
-                        });
+        // Only recent answers may deny.
+        confirmedDenial = true;
+        notBefore = Math.max(notBefore, owner.denialsNotBefore(startedAt));
+        if (askedAt < notBefore) {
+            Arrays.fill(answers, null);
+            askedAt = startedAt;
+        }
+        return owner.confirmLogin().thenCompose(_ -> run(client, check));
+    }
+
+    /** When its oldest answer was requested. */
+    public long askedAt() {
+        return askedAt;
     }
 
     @Override
@@ -65,7 +86,7 @@ public final class Inquiry implements ExternalRules {
 
     /** Whether the caches were invalidated after it began. */
     public boolean isStale() {
-        return invalidations != owner.chain().invalidations();
+        return owner.chain().clock().invalidatedAt(user) > startedAt;
     }
 
     boolean isAbout(Operation other) {

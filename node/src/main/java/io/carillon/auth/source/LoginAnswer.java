@@ -2,6 +2,7 @@ package io.carillon.auth.source;
 
 import io.carillon.auth.Grant;
 import io.carillon.auth.SourceRules;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +10,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detail for operators
  * @param rules that hold for the connection, or null
+ * @param userName replaces the name that the client sent, or null
+ * @param matchedHash the stored hash and salt that the password matched, or null
  */
-public record LoginAnswer(Result result, String detail, Grant grant, @Nullable SourceRules rules) {
+public record LoginAnswer(
+        Result result,
+        String detail,
+        Grant grant,
+        @Nullable SourceRules rules,
+        @Nullable String userName,
+        @Nullable String matchedHash) {
+    public LoginAnswer(Result result, String detail, Grant grant, @Nullable SourceRules rules) {
+        this(result, detail, grant, rules, null, null);
+    }
+
     /** {@link #IGNORE} leaves the decision to the next source. */
     public enum Result {
         ALLOW,
@@ -27,10 +40,25 @@ public record LoginAnswer(Result result, String detail, Grant grant, @Nullable S
                 result,
                 detail + ", superuser",
                 grant,
-                SourceRules.always(true, source + ": superuser"));
+                SourceRules.superuser(source),
+                userName,
+                matchedHash);
+    }
+
+    boolean isSuperuser() {
+        return rules instanceof SourceRules.Constant;
+    }
+
+    public boolean hasExpired(Instant now) {
+        return grant.expiry() != null && !now.isBefore(grant.expiry());
     }
 
     int weight() {
         return 1 + grant.attributes().size() + (rules == null ? 0 : rules.weight());
+    }
+
+    @Override
+    public String toString() {
+        return detail; // without the hash
     }
 }

@@ -103,7 +103,11 @@ public record RequestValues(
         if (login.password() == null && key.length() <= KEY_LENGTH_MAX) {
             return key.toString();
         }
-        key.append(HexFormat.of().formatHex(password()));
+        key.append(
+                login.userName() == null
+                        ? '-'
+                        : '+'); // sources tell a missing name from an empty one
+        key.append(login.password() == null ? "-" : HexFormat.of().formatHex(password()));
         return Base64.getEncoder().encodeToString(HASH.of(key.toString().getBytes(UTF_8)));
     }
 }

@@ -13,6 +13,16 @@ import java.util.concurrent.CompletableFuture;
 public interface SourceBackend extends AutoCloseable {
     CompletableFuture<LoginAnswer> login(RequestValues values);
 
+    /** Repeats an accepted login. */
+    default CompletableFuture<LoginAnswer> recheck(RequestValues values, LoginAnswer previous) {
+        return login(values);
+    }
+
+    /** Sends only the request for superusers; false if there is none. */
+    default CompletableFuture<Boolean> superuser(RequestValues values) {
+        return CompletableFuture.completedFuture(false);
+    }
+
     CompletableFuture<SourceRules> authorize(RequestValues values);
 
     /** Checks the source without a client; empty if that is impossible. */

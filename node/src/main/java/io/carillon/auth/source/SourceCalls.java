@@ -2,17 +2,17 @@ package io.carillon.auth.source;
 
 import io.carillon.auth.AuthException;
 import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.remote.CallLimiter;
-import io.carillon.config.auth.SourceConfig;
 import io.carillon.loop.AnyThread;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,129 +24,168 @@ import org.slf4j.LoggerFactory;
 public final class SourceCalls<T> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.source");
 
-    /**
-     * With the default timeouts, a login still gets its answer within {@code mqtt.connectTimeout}.
-     */
-    private static final long QUEUE_NANOS_MAX = TimeUnit.SECONDS.toNanos(7);
+    private static final class Call<T> {
+        final CompletableFuture<Dated<T>> result = new CompletableFuture<>();
 
-    private record Answers<T>(AnswerCache<T> cached, Map<String, CompletableFuture<T>> inFlight) {}
+        /** While it is queued, its answer will be recent enough for every caller. */
+        volatile long askedAt = Long.MAX_VALUE;
+    }
 
     public final LongAdder requests = new LongAdder();
     public final LongAdder failures = new LongAdder();
     public final LongAdder cacheHits = new LongAdder();
     public final LongAdder requestNanos = new LongAdder();
 
+    final CallLimiter limiter;
+    final SourceHealth health;
+
     private final String source;
-    private final Executor background;
-    private final CallLimiter limiter;
+    private final AnswerCache<Dated<T>> cache;
     private final ToIntFunction<T> weight;
-    private final LongSupplier nanoTime;
-    private volatile Answers<T> answers;
-    private volatile @Nullable String failure;
+    private final DecisionClock clock;
+    private final Executor background;
+    private final Map<String, Call<T>> inFlight = new ConcurrentHashMap<>();
+    private final AtomicBoolean overloadLogged = new AtomicBoolean();
 
     SourceCalls(
-            SourceConfig config,
-            long cacheMillis,
+            String source,
+            CallLimiter limiter,
+            AnswerCache<Dated<T>> cache,
             ToIntFunction<T> weight,
-            LongSupplier nanoTime,
+            DecisionClock clock,
             Executor background) {
-        this.background = background;
-        this.source = config.path();
+        this.source = source;
+        this.limiter = limiter;
+        this.cache = cache;
         this.weight = weight;
-        this.nanoTime = nanoTime;
-        limiter = new CallLimiter(config.callsMax(), QUEUE_NANOS_MAX, nanoTime);
-        answers =
-                new Answers<>(
-                        new AnswerCache<>(
-                                TimeUnit.MILLISECONDS.toNanos(cacheMillis),
-                                config.cacheEntriesMax(),
-                                nanoTime),
-                        new ConcurrentHashMap<>());
+        this.clock = clock;
+        this.background = background;
+        health = new SourceHealth(source);
     }
 
-    @Nullable T cached(String key) {
-        T answer = answers.cached().find(key);
-        if (answer != null) {
-            cacheHits.increment();
+    @Nullable Dated<T> cached(String key, long notBefore) {
+        return cached(key, answer -> answer.askedAt() >= notBefore);
+    }
+
+    @Nullable Dated<T> cached(String key, Predicate<Dated<T>> isUsable) {
+        Dated<T> answer = cache.find(key);
+        if (answer == null || !isUsable.test(answer)) {
+            return null;
         }
+        cacheHits.increment();
         return answer;
     }
 
-    /** Asks the source, unless the same request is in flight. A failure is not cached. */
-    CompletableFuture<T> fetch(String key, Supplier<CompletableFuture<T>> request) {
-        Answers<T> current = answers;
-        CompletableFuture<T> result = new CompletableFuture<>();
-        CompletableFuture<T> running = current.inFlight().putIfAbsent(key, result);
-        if (running != null) {
-            return running;
-        }
-        BiConsumer<@Nullable T, @Nullable Throwable> finish =
-                (answer, error) -> {
-                    requests.increment();
-                    report(error);
-                    if (answer != null) {
-                        current.cached().keep(key, answer, weight.applyAsInt(answer));
-                    }
-                    current.inFlight().remove(key);
-                    if (error == null) {
-                        result.complete(answer);
-                    } else {
-                        failures.increment();
-                        result.completeExceptionally(
-                                new AuthException(
-                                        source
-                                                + " is unavailable: "
-                                                + AuthException.describe(error)));
-                    }
-                };
-        limiter.take(
-                () -> call(request, finish),
-                () ->
-                        finish.accept(
-                                null,
-                                new AuthException(
-                                        "too many pending requests; check its latency and maxCalls")));
-        return result;
+    /** An answer that was requested at {@code notBefore} or later. */
+    CompletableFuture<Dated<T>> get(
+            String key, long notBefore, Supplier<CompletableFuture<T>> request) {
+        Dated<T> known = cached(key, notBefore);
+        return known == null
+                ? fetch(key, notBefore, request)
+                : CompletableFuture.completedFuture(known);
     }
 
-    private void call(
+    /** Asks the source, unless the same request is in flight. A failure is not cached. */
+    CompletableFuture<Dated<T>> fetch(
+            String key, long notBefore, Supplier<CompletableFuture<T>> request) {
+        Call<T> own = new Call<>();
+        Call<T> shared =
+                Objects.requireNonNull(
+                        inFlight.merge(
+                                key,
+                                own,
+                                (earlier, _) -> earlier.askedAt >= notBefore ? earlier : own));
+        if (shared.equals(own)) {
+            limiter.submit(permit -> start(key, own, request, permit), () -> expired(key, own));
+        }
+        return shared.result;
+    }
+
+    private void start(
+            String key,
+            Call<T> call,
             Supplier<CompletableFuture<T>> request,
-            BiConsumer<@Nullable T, @Nullable Throwable> finish) {
-        long begin = nanoTime.getAsLong();
+            CallLimiter.Permit permit) {
+        call.askedAt = clock.now();
         var _ =
                 request.get()
                         .whenCompleteAsync(
                                 (answer, error) -> {
-                                    requestNanos.add(nanoTime.getAsLong() - begin);
-                                    limiter.done();
-                                    finish.accept(answer, error);
+                                    try {
+                                        finished(key, call, answer, error);
+                                    } finally { // last, so that a wrong password counts before the
+                                        // next one is sent
+                                        permit.release(
+                                                error == null ? null : CallFailure.of(error));
+                                    }
                                 },
                                 background);
     }
 
-    void report(@Nullable Throwable error) {
-        String before = failure;
-        String now = error == null ? null : AuthException.describe(error);
-        failure = now;
-        if (now != null && before == null) {
+    private void finished(String key, Call<T> call, T answer, @Nullable Throwable error) {
+        if (error instanceof LoginRefusal) { // it was never sent
+            fail(key, call, error);
+            return;
+        }
+        requests.increment();
+        requestNanos.add(clock.now() - call.askedAt);
+        if (error != null) {
+            failures.increment();
+            health.failed(key, error);
+            fail(key, call, error);
+            return;
+        }
+        health.answered();
+        Dated<T> dated = keep(key, answer, call.askedAt);
+        inFlight.remove(key, call);
+        call.result.complete(dated);
+    }
+
+    private synchronized Dated<T> keep(String key, T answer, long askedAt) {
+        Dated<T> previous = cache.find(key);
+        Dated<T> dated =
+                new Dated<>(
+                        answer,
+                        askedAt,
+                        previous != null && previous.value().equals(answer)
+                                ? previous.repeats() + 1
+                                : 0);
+        if (previous == null || previous.askedAt() < askedAt) {
+            cache.keep(key, dated, weight.applyAsInt(answer));
+        }
+        return dated;
+    }
+
+    private void expired(String key, Call<T> call) {
+        if (!overloadLogged.getAndSet(true)) {
             LOG.warn(
-                    "{} is unavailable: {}; its logins are rejected and uncached topics wait",
-                    source,
-                    now);
-        } else if (now == null && before != null) {
-            LOG.info("{} responds again", source);
+                    "{} cannot keep up, so some clients have to retry; if this lasts, check its capacity and maxCalls",
+                    source);
+        }
+        requests.increment();
+        failures.increment();
+        fail(key, call, CallFailure.BUSY.exception("too many pending requests"));
+    }
+
+    private void fail(String key, Call<T> call, Throwable error) {
+        inFlight.remove(key, call);
+        call.result.completeExceptionally(
+                new AuthException(
+                        source + " is unavailable: " + AuthException.describe(error), error));
+    }
+
+    void tick() {
+        limiter.dispatch();
+        if (!limiter.isBacklogged()) {
+            overloadLogged.set(false);
         }
     }
 
-    @Nullable String failure() {
-        return failure;
-    }
-
     public int cacheSize() {
-        return answers.cached().size();
+        return cache.size();
     }
 
-    synchronized void invalidate() {
-        answers = new Answers<>(answers.cached().emptyCopy(), new ConcurrentHashMap<>());
+    void clearCache() {
+        cache.clear();
     }
 }

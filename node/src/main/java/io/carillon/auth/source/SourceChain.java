@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The sources of a node, in the order in which they authorize. */
 @AnyThread
@@ -19,11 +20,23 @@ public final class SourceChain {
 
     private final List<AuthSource> sources;
     private final int filePosition;
+    private final Optional<AuthSource> webhook;
+    private final List<AuthSource> withWebhook;
+    private final DecisionClock clock;
+    private final RecheckQueue rechecks;
     private final AtomicInteger invalidations = new AtomicInteger();
     private final AtomicInteger ticks = new AtomicInteger();
 
     /** {@code order} names the sources that come first, and possibly the ACL file. */
-    public SourceChain(List<AuthSource> all, List<String> order) {
+    public SourceChain(
+            List<AuthSource> all,
+            Optional<AuthSource> webhook,
+            List<String> order,
+            DecisionClock clock) {
+        this.webhook = webhook;
+        this.clock = clock;
+        withWebhook = Stream.concat(all.stream(), webhook.stream()).toList();
+        rechecks = new RecheckQueue(withWebhook, clock);
         List<String> names =
                 Stream.concat(order.stream(), all.stream().map(each -> each.config().name()))
                         .distinct()
@@ -65,16 +78,28 @@ public final class SourceChain {
         return decisions.isNeeded() ? client.withExternal(decisions) : client;
     }
 
-    public void invalidate() {
-        for (AuthSource each : sources) {
-            each.logins().invalidate();
-            each.topics().invalidate();
-        }
-        invalidations.incrementAndGet();
+    public Optional<AuthSource> webhook() {
+        return webhook;
     }
 
-    public int invalidations() {
-        return invalidations.get();
+    public DecisionClock clock() {
+        return clock;
+    }
+
+    public RecheckQueue rechecks() {
+        return rechecks;
+    }
+
+    /** Discards the answers about a user, or with null about all, including those in flight. */
+    public void invalidate(@Nullable String user) {
+        clock.invalidate(user);
+        invalidations.incrementAndGet();
+        if (user == null) {
+            for (AuthSource each : withWebhook) {
+                each.logins().clearCache();
+                each.topics().clearCache();
+            }
+        }
     }
 
     /**
@@ -87,10 +112,13 @@ public final class SourceChain {
 
     /** Called once a second. */
     public void tick() {
+        for (AuthSource each : withWebhook) {
+            each.logins().tick();
+            each.topics().tick();
+        }
+        rechecks.dispatch();
         if (ticks.incrementAndGet() % PROBE_INTERVAL_TICKS == 0) {
-            sources.stream()
-                    .filter(each -> each.status().failure() != null)
-                    .forEach(AuthSource::probe);
+            sources.stream().filter(each -> each.lastFailure() != null).forEach(AuthSource::probe);
         }
     }
 }

@@ -6,14 +6,18 @@ import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
+import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.config.auth.SourceConfig;
+import io.carillon.config.auth.WebhookConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates clients at an {@link AuthSource}. */
 @AnyThread
 public final class SourceCheck implements CredentialCheck {
+    /** A client that keeps retrying rejected credentials gets the cached answer from then on. */
+    private static final int FREE_REPEATS = 2;
+
+    private static final int FAILED_USERS_MAX = 10_000;
+
     private final AuthSource source;
+    private final SourceChain chain;
     private final InstantSource clock;
     private final FailedAttempts failures;
     private final boolean othersFollow;
@@ -29,13 +39,21 @@ public final class SourceCheck implements CredentialCheck {
     private final List<String> keyFields;
     private final boolean checksName;
 
+    /** By user, a hash of the last password that the source failed on. */
+    private final AnswerCache<String> failedPasswords;
+
     public SourceCheck(
             AuthSource source,
+            SourceChain chain,
             InstantSource clock,
             FailedAttempts failures,
             boolean othersFollow,
             boolean allowsAnonymous) {
         this.source = source;
+        this.chain = chain;
+        failedPasswords =
+                new AnswerCache<>(
+                        TimeUnit.MINUTES.toNanos(10), FAILED_USERS_MAX, chain.clock()::elapsed);
         this.clock = clock;
         this.failures = failures;
         this.othersFollow = othersFollow;
@@ -62,44 +80,116 @@ public final class SourceCheck implements CredentialCheck {
         }
         RequestValues values = RequestValues.of(login);
         String key = values.cacheKey(keyFields);
-        LoginAnswer known = source.logins().cached(key);
-        if (known != null && !hasExpired(known)) {
-            result.accept(verdict(login, known));
+        Dated<LoginAnswer> known = source.logins().cached(key, answer -> isReusable(login, answer));
+        if (known != null) {
+            result.accept(verdict(login, key, known, true));
             return;
         }
-        LoginAttempt attempt = attempt(login);
-        AuthResult.Refused limited = failures.refusal(attempt);
+        AuthResult.Refused limited = failures.refusal(attempt(login));
         if (limited != null) {
             result.accept(Optional.of(limited));
             return;
         }
         var _ =
                 source.logins()
-                        .fetch(key, () -> source.backend().login(values))
+                        .fetch(
+                                key,
+                                chain.clock().invalidatedAt(login.userName()),
+                                () -> send(values))
                         .whenComplete(
-                                (answer, error) -> {
-                                    if (error != null) {
+                                (answer, error) ->
                                         result.accept(
-                                                Optional.of(
-                                                        new AuthResult.Refused(
-                                                                ReasonCode.SERVER_UNAVAILABLE,
-                                                                name() + " is unavailable")));
-                                        return;
-                                    }
-                                    Optional<AuthResult.Final> verdict = verdict(login, answer);
-                                    if (answer.result() == LoginAnswer.Result.ALLOW) {
-                                        failures.succeeded(attempt);
-                                    } else if (verdict.isPresent()) {
-                                        failures.add(attempt);
-                                    }
-                                    result.accept(verdict);
-                                });
+                                                error == null
+                                                        ? answered(login, key, answer)
+                                                        : failed(values, key, error)));
+    }
+
+    private boolean isValid(Login login, Dated<LoginAnswer> known) {
+        return known.askedAt()
+                        > Math.max(
+                                chain.clock().invalidatedAt(login.userName()),
+                                chain.clock().namedAt(known.value().userName()))
+                && !known.value().hasExpired(clock.instant());
+    }
+
+    /** An answer that may lack a new grant is reused only to spare the source. */
+    private boolean isReusable(Login login, Dated<LoginAnswer> known) {
+        LoginAnswer answer = known.value();
+        boolean denies =
+                answer.result() != LoginAnswer.Result.ALLOW
+                        || answer.grant().publish() != null
+                        || answer.grant().subscribe() != null;
+        return isValid(login, known)
+                && (!denies
+                        || source.logins().limiter.isBacklogged()
+                        || (known.repeats() >= FREE_REPEATS
+                                && chain.clock().elapsed() - known.askedAt()
+                                        < DecisionClock.DENIAL_NANOS));
+    }
+
+    /** Other attempts may have failed while this one was queued. */
+    private CompletableFuture<LoginAnswer> send(RequestValues values) {
+        AuthResult.Refused limited = failures.refusal(attempt(values.login()));
+        return limited == null
+                ? source.backend().login(values)
+                : CompletableFuture.failedFuture(new LoginRefusal(limited));
+    }
+
+    private Optional<AuthResult.Final> answered(
+            Login login, String key, Dated<LoginAnswer> answer) {
+        Optional<AuthResult.Final> verdict = verdict(login, key, answer, false);
+        if (answer.value().result() == LoginAnswer.Result.ALLOW) {
+            failures.succeeded(attempt(login));
+        } else if (verdict.isPresent()) {
+            failures.add(attempt(login));
+        }
+        return verdict;
+    }
+
+    private Optional<AuthResult.Final> failed(RequestValues values, String key, Throwable error) {
+        Login login = values.login();
+        AuthResult.Refused refusal = LoginRefusal.in(error);
+        if (!CallFailure.of(error).concernsAllRequests()
+                && (refusal == null || refusal.reason() != ReasonCode.CONNECTION_RATE_EXCEEDED)) {
+            countIfGuess(values);
+        }
+        if (refusal != null) {
+            return Optional.of(refusal);
+        }
+        Dated<LoginAnswer> known = source.logins().cached(key, answer -> isValid(login, answer));
+        if (known != null) {
+            return verdict(login, key, known, true);
+        }
+        return source.config().backend() instanceof WebhookConfig webhook
+                        && webhook.silence() == WebhookConfig.Silence.NEXT
+                ? Optional.empty()
+                : Optional.of(
+                        new AuthResult.Refused(
+                                ReasonCode.SERVER_UNAVAILABLE, name() + " is unavailable"));
+    }
+
+    /**
+     * Some services fail on a wrong password. In an outage, a device repeats its password, so only
+     * a changed one counts.
+     */
+    private void countIfGuess(RequestValues values) {
+        String user =
+                RequestValues.of(values.login().withPassword(null))
+                        .cacheKey(List.of(checksName ? "username" : "clientid"));
+        String password = values.cacheKey(List.of());
+        String previous = failedPasswords.find(user);
+        failedPasswords.keep(user, password);
+        if (previous == null
+                ? source.logins().health.outage() == null
+                : !previous.equals(password)) {
+            failures.add(attempt(values.login()));
+        }
     }
 
     /** Many services answer a wrong password with a status that means no opinion. */
     @Override
     public void rejectedAsUnknown(Login login) {
-        if (login.password() != null) {
+        if (login.password() != null && source.logins().health.outage() == null) {
             failures.add(attempt(login));
         }
     }
@@ -107,13 +197,9 @@ public final class SourceCheck implements CredentialCheck {
     private LoginAttempt attempt(Login login) {
         return LoginAttempt.of(
                 login,
-                Objects.requireNonNullElse(verifiedName(login), login.clientId()),
+                Objects.requireNonNullElse(
+                        verifiedName(login), source.config().isWebhook() ? "" : login.clientId()),
                 login.password());
-    }
-
-    private boolean hasExpired(LoginAnswer answer) {
-        Instant expiry = answer.grant().expiry();
-        return expiry != null && !clock.instant().isBefore(expiry);
     }
 
     /** A name that the source never saw must not get the rights or sessions of that user. */
@@ -121,22 +207,27 @@ public final class SourceCheck implements CredentialCheck {
         return checksName && !"".equals(login.userName()) ? login.userName() : null;
     }
 
-    private Optional<AuthResult.Final> verdict(Login login, LoginAnswer answer) {
+    private Optional<AuthResult.Final> verdict(
+            Login login, String key, Dated<LoginAnswer> dated, boolean cached) {
+        LoginAnswer answer = dated.value();
         return switch (answer.result()) {
             case ALLOW ->
-                    hasExpired(answer)
-                            ? refused("returned an expire_at in the past", answer)
+                    answer.hasExpired(clock.instant())
+                            ? refused("returned an expiry in the past", answer)
                             : Optional.of(
                                     new AuthResult.Accepted(
                                             new Identity(
                                                     login.clientId(),
-                                                    verifiedName(login),
+                                                    answer.userName() == null
+                                                            ? verifiedName(login)
+                                                            : answer.userName(),
                                                     login.certificate(),
                                                     login.address(),
                                                     login.listener(),
                                                     answer.grant(),
-                                                    new SourceProof(
-                                                            source.config(), answer.rules()))));
+                                                    new SourceLogin(
+                                                            source, chain, key, login, dated,
+                                                            cached))));
             case DENY ->
                     othersFollow && source.config().passesDenials()
                             ? Optional.empty()

@@ -6,6 +6,7 @@ import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.GroupReader;
 import io.carillon.auth.remote.RemoteService;
+import io.carillon.auth.source.LoginAnswer;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.auth.WebhookConfig.AllTopicsIf;
 import io.carillon.loop.AnyThread;
@@ -56,12 +57,13 @@ final class AnswerReader {
      *
      * @throws AuthException if the service has decided, but the decision cannot be enforced
      */
-    Optional<Answer> read(int status, String body) throws AuthException {
+    Optional<LoginAnswer> read(int status, String body, @Nullable String sentUserName)
+            throws AuthException {
         Claims fields =
                 new Claims(object(body))
                         .ignoring(config.ignoredFields(), "auth.http.ignoredFields");
         if ("deny".equals(fields.value("result")) && !RemoteService.isOutage(status)) {
-            return Optional.of(new Answer(Answer.Result.DENY, null, Grant.NONE));
+            return Optional.of(LoginAnswer.of(LoginAnswer.Result.DENY, "result deny"));
         }
         if (status != HttpURLConnection.HTTP_OK || !fields.members().contains("result")) {
             return Optional.empty();
@@ -69,13 +71,23 @@ final class AnswerReader {
         String result = fields.text("result");
         return Optional.of(
                 switch (result) {
-                    case "allow" ->
-                            new Answer(Answer.Result.ALLOW, fields.text("userName"), grant(fields));
-                    case "ignore" -> new Answer(Answer.Result.IGNORE, null, Grant.NONE);
+                    case "allow" -> allowed(fields, sentUserName);
+                    case "ignore" -> LoginAnswer.of(LoginAnswer.Result.IGNORE, "result ignore");
                     case null, default ->
                             throw new AuthException(
                                     "result is not allow, deny or ignore but " + result);
                 });
+    }
+
+    private LoginAnswer allowed(Claims fields, @Nullable String sentUserName) throws AuthException {
+        String returned = fields.text("userName");
+        String user = returned == null ? sentUserName : returned;
+        Grant grant = grant(fields);
+        return user == null
+                ? LoginAnswer.of(
+                        LoginAnswer.Result.DENY, "it allowed the client but returned no user name")
+                : new LoginAnswer(
+                        LoginAnswer.Result.ALLOW, "result allow", grant, null, user, null);
     }
 
     private static Map<String, Object> object(String json) {

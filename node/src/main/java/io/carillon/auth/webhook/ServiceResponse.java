@@ -1,5 +1,7 @@
 package io.carillon.auth.webhook;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.carillon.auth.Attributes;
 import io.carillon.auth.AuthException;
@@ -7,10 +9,12 @@ import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.SourceRules;
 import io.carillon.auth.acl.ReturnedRules;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.auth.source.LoginAnswer;
 import io.carillon.auth.source.LoginAnswer.Result;
 import io.carillon.config.auth.HttpSourceConfig;
+import java.net.URLDecoder;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,14 +23,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the response of a service that was written for another broker. */
 record ServiceResponse(HttpSourceConfig.Dialect dialect, int status, String body) {
+    private static final Pattern FORM_FIELD = Pattern.compile("[\\w.-]+");
+
     /** Throws if the response is no decision, like a redirect or the error page of a proxy. */
     Result result() throws AuthException {
         if (RemoteService.isOutage(status) || status / 100 == 3) {
-            throw new AuthException("it responded with status " + status);
+            throw CallFailure.ofStatus(status).exception("it responded with status " + status);
         }
         boolean success = status / 100 == 2;
         return switch (dialect) {
@@ -153,7 +160,29 @@ record ServiceResponse(HttpSourceConfig.Dialect dialect, int status, String body
         try {
             return Optional.ofNullable(JSONObjectUtils.parse(body));
         } catch (ParseException _) {
+            return dialect == HttpSourceConfig.Dialect.EMQX ? form() : Optional.empty();
+        }
+    }
+
+    /**
+     * EMQX also reads {@code result=allow&is_superuser=true}. Empty for other text, or a repeated
+     * field.
+     */
+    private Optional<Map<String, Object>> form() {
+        Map<String, Object> fields = new HashMap<>();
+        try {
+            for (String pair : body.strip().split("&", -1)) {
+                String[] parts = pair.split("=", 2);
+                if (parts.length < 2
+                        || !FORM_FIELD.matcher(parts[0]).matches()
+                        || fields.put(parts[0], URLDecoder.decode(parts[1], UTF_8)) != null) {
+                    return Optional.empty();
+                }
+            }
+            fields.computeIfPresent("expire_at", (_, seconds) -> Long.valueOf(seconds.toString()));
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
+        return fields.containsKey("result") ? Optional.of(fields) : Optional.empty();
     }
 }

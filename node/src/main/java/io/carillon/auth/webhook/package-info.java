@@ -1,7 +1,6 @@
 /**
- * Asks a service of the administrator's about clients: {@link
- * io.carillon.auth.webhook.WebhookCheck}. {@code CallLimiter} bounds how many questions are under
- * way, {@code AnswerCache} remembers answers.
+ * The HTTP backends of {@code auth.source}: the webhook, and services that were written for other
+ * brokers.
  */
 @NullMarked
 package io.carillon.auth.webhook;

@@ -9,9 +9,11 @@ import java.util.Optional;
 /**
  * An HTTP service or database that authenticates clients, authorizes topics, or both.
  *
+ * @param cacheEntriesMax 0 to size the caches by the heap
  * @param grantsTopics false if it can only restrict what the local ACL allows
  * @param ownClientsOnly whether it authorizes only the clients that it has authenticated
  * @param passesDenials whether the next source gets what this one denies
+ * @param superusersOfAllLogins whether its superusers may have logged in by another method
  */
 public record SourceConfig(
         String name,
@@ -24,9 +26,19 @@ public record SourceConfig(
         int cacheEntriesMax,
         boolean grantsTopics,
         boolean ownClientsOnly,
-        boolean passesDenials) {
+        boolean passesDenials,
+        boolean superusersOfAllLogins,
+        Recheck recheck) {
+    /**
+     * How the logins of connected clients are repeated.
+     *
+     * @param intervalMillis 0 for never
+     * @param reusablePasswords whether a rejection always means that access was withdrawn
+     */
+    public record Recheck(long intervalMillis, boolean reusablePasswords) {}
+
     /** The requests of a source. */
-    public sealed interface Backend permits HttpSourceConfig, PostgresSourceConfig {
+    public sealed interface Backend permits HttpSourceConfig, PostgresSourceConfig, WebhookConfig {
         /** The placeholders of its login; empty if it authenticates no clients. */
         Optional<List<String>> loginFields();
 
@@ -40,7 +52,11 @@ public record SourceConfig(
     }
 
     public String path() {
-        return SourceKeys.NAME + "." + name;
+        return isWebhook() ? "auth.http" : SourceKeys.NAME + "." + name;
+    }
+
+    public boolean isWebhook() {
+        return backend instanceof WebhookConfig;
     }
 
     public boolean authenticates() {
@@ -54,6 +70,8 @@ public record SourceConfig(
     /** Whether it is on another host, without TLS that verifies that host. */
     public boolean isUnprotected() {
         return switch (backend) {
+            case WebhookConfig _ -> false; // its URL type requires TLS for other hosts
+
             case HttpSourceConfig http ->
                     http.requests().anyMatch(HttpSourceConfig.Request::isPlaintextToAnotherHost);
             case PostgresSourceConfig postgres ->

@@ -74,26 +74,42 @@ public final class SourceKeys {
             KEYS.of(
                     "authSources.*.maxCalls",
                     Types.integer(1, 10_000),
-                    "64",
-                    "Maximum concurrent requests of a node for logins, and as many for topics; further clients wait");
+                    "256",
+                    "Maximum concurrent requests of a node for logins, and as many for topics; below it, the limit adapts to the source");
     private static final Key<Long> LOGIN_CACHE =
             KEYS.of(
                     "authSources.*.loginCache",
                     CACHE_TIME,
                     "1m",
-                    "How long the result of a login is cached, or off");
+                    "How long an accepted login is cached, or off");
     private static final Key<Long> ACL_CACHE =
             KEYS.of(
                     "authSources.*.aclCache",
                     CACHE_TIME,
                     "1m",
-                    "How long a decision or rule is cached, or off; a connection may reuse it for another second");
+                    "How long a permission lasts, or off. Subscriptions, wills and superusers are rechecked at this interval; with off, every minute");
     private static final Key<Integer> CACHE_ENTRIES =
             KEYS.of(
                     "authSources.*.maxCacheEntries",
-                    Types.integer(1, 10_000_000),
-                    "50000",
-                    "Maximum entries in each of the two caches; each rule counts as one");
+                    Units.asInt(Units.orWord("auto", 0, Units.count(1, 10_000_000))),
+                    "auto",
+                    "Maximum entries in each of the two caches; each rule counts as one. With auto, the sources share one entry per 2 KiB of heap, and each has at least 50,000");
+    private static final Key<Long> LOGIN_RECHECK = loginRecheck(KEYS, "authSources.*");
+    static final String REUSABLE_PASSWORDS_TEXT =
+            "No client has a one-time password, so a rejected recheck always disconnects";
+    private static final Key<Boolean> REUSABLE_PASSWORDS =
+            KEYS.optional(
+                    "authSources.*.reusablePasswords",
+                    Types.BOOLEAN,
+                    "true",
+                    REUSABLE_PASSWORDS_TEXT
+                            + ". Defaults to true only for a loginQuery that reads a hash from a table");
+    private static final Key<Boolean> SUPERUSERS_OF_ALL_LOGINS =
+            KEYS.of(
+                    "authSources.*.superusersOfAllLogins",
+                    Types.BOOLEAN,
+                    "false",
+                    "Use the superuser request or query also for users that another method has authenticated");
     private static final RemoteTlsKeys TLS = new RemoteTlsKeys(NAME, "source", "the source");
 
     public static final Section SECTION =
@@ -106,6 +122,14 @@ public final class SourceKeys {
                     PostgresSourceConfig.KEYS);
 
     private SourceKeys() {}
+
+    static Key<Long> loginRecheck(KeyGroup keys, String section) {
+        return keys.of(
+                section + ".loginRecheck",
+                CACHE_TIME,
+                "10m",
+                "How often the login of a connected client is repeated, which keeps its password in memory; or off");
+    }
 
     /** Sorted by name, because Helm and the environment keep no order. */
     static List<SourceConfig> from(Values values, Problems problems) {
@@ -169,6 +193,14 @@ public final class SourceKeys {
         if (source.get(OWN_CLIENTS_ONLY) && backend.loginFields().isEmpty()) {
             source.refuse(OWN_CLIENTS_ONLY, "needs a login request or query");
         }
+        if (source.get(SUPERUSERS_OF_ALL_LOGINS)
+                && (backend.aclFields().isEmpty()
+                        || !backend.superuserFields().contains("username")
+                        || backend.superuserFields().contains("password"))) {
+            source.refuse(
+                    SUPERUSERS_OF_ALL_LOGINS,
+                    "needs a check of topics, and a check of superusers with ${username} and without ${password}");
+        }
         boolean https =
                 backend instanceof HttpSourceConfig service
                         && service.requests()
@@ -190,7 +222,14 @@ public final class SourceKeys {
                         source.get(CACHE_ENTRIES),
                         source.get(GRANT_TOPICS),
                         source.get(OWN_CLIENTS_ONLY),
-                        source.get(NEXT_ON_DENY)));
+                        source.get(NEXT_ON_DENY),
+                        source.get(SUPERUSERS_OF_ALL_LOGINS),
+                        new SourceConfig.Recheck(
+                                source.get(LOGIN_RECHECK),
+                                source.find(REUSABLE_PASSWORDS)
+                                        .orElse(
+                                                backend instanceof PostgresSourceConfig postgres
+                                                        && postgres.onlyReadsHash()))));
     }
 
     public static boolean anyAuthenticates(Values values) {

@@ -1,6 +1,10 @@
 package io.carillon.config.auth;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +24,33 @@ public final class SqlText {
 
     /** The query for JDBC, with one parameter for each field. */
     public static String prepared(ClientTemplate query) {
+        return withParameters(query, _ -> "?");
+    }
+
+    /**
+     * With one parameter for each distinct field. The driver numbers each ?, and leaves $1 to the
+     * server.
+     */
+    public static String withSharedParameters(ClientTemplate query) {
+        List<String> seen = new ArrayList<>();
+        return withParameters(
+                query,
+                field -> {
+                    if (seen.contains(field)) {
+                        return "\\$" + (seen.indexOf(field) + 1);
+                    }
+                    seen.add(field);
+                    return "?";
+                });
+    }
+
+    private static String withParameters(ClientTemplate query, UnaryOperator<String> replacement) {
+        Iterator<String> fields = query.fields().iterator();
         return TOKEN.matcher(query.render(_ -> MARK))
                 .replaceAll(
                         token ->
                                 PARAMETER.contains(token.group())
-                                        ? "?"
+                                        ? replacement.apply(fields.next())
                                         : token.group().equals("?") ? "??" : "$0");
     }
 

@@ -29,7 +29,9 @@ public record WebhookConfig(
         Silence silence,
         AllTopicsIf allTopicsIf,
         Optional<NameSeparator> groupsSeparator,
-        List<String> ignoredFields) {
+        List<String> ignoredFields,
+        SourceConfig.Recheck recheck)
+        implements SourceConfig.Backend {
 
     /** When a response without a list of topics leaves them unrestricted. */
     public enum AllTopicsIf {
@@ -80,8 +82,8 @@ public record WebhookConfig(
             KEYS.of(
                     "auth.http.maxCalls",
                     Types.integer(1, 10_000),
-                    "64",
-                    "Maximum concurrent webhook requests; further clients wait");
+                    "256",
+                    "Maximum concurrent webhook requests; below it, the limit adapts to the service");
 
     static final Key<Long> CACHE =
             KEYS.of(
@@ -121,6 +123,14 @@ public record WebhookConfig(
                     "acl",
                     "Response fields to treat as absent, so that their restrictions are not enforced");
 
+    private static final Key<Long> LOGIN_RECHECK = SourceKeys.loginRecheck(KEYS, "auth.http");
+    private static final Key<Boolean> REUSABLE_PASSWORDS =
+            KEYS.of(
+                    "auth.http.reusablePasswords",
+                    Types.BOOLEAN,
+                    "false",
+                    SourceKeys.REUSABLE_PASSWORDS_TEXT);
+
     /** Empty without a URL. */
     static Optional<WebhookConfig> from(Values values, Problems problems) {
         for (Key<Path> key : List.of(CA, HEADER_FILE)) {
@@ -142,6 +152,55 @@ public record WebhookConfig(
                                         values.get(SILENCE),
                                         values.get(ALL_TOPICS_IF),
                                         values.find(GROUPS_SEPARATOR),
-                                        values.find(IGNORED_FIELDS).orElse(List.of())));
+                                        values.find(IGNORED_FIELDS).orElse(List.of()),
+                                        new SourceConfig.Recheck(
+                                                values.get(LOGIN_RECHECK),
+                                                values.get(REUSABLE_PASSWORDS))));
+    }
+
+    /** The webhook is a source that only authenticates. */
+    public SourceConfig asSource() {
+        return new SourceConfig(
+                "webhook",
+                this,
+                Optional.empty(),
+                service.timeoutMillis(),
+                callsMax,
+                cacheMillis,
+                0,
+                cacheEntriesMax,
+                false,
+                true,
+                false,
+                false,
+                recheck);
+    }
+
+    @Override
+    public Optional<List<String>> loginFields() {
+        return Optional.of(
+                List.of(
+                        "clientid",
+                        "username",
+                        "password",
+                        "peerhost",
+                        "listener",
+                        "cert_subject",
+                        "cert_common_name"));
+    }
+
+    @Override
+    public List<String> superuserFields() {
+        return List.of();
+    }
+
+    @Override
+    public Optional<List<String>> aclFields() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Path> secretFile() {
+        return headerFile;
     }
 }

@@ -26,7 +26,8 @@ public record ListenerAccess(
         boolean ignoreSdkSuffix,
         boolean ignorePasswords,
         Optional<Path> aclFile,
-        boolean storedAllowRules) {
+        boolean storedAllowRules,
+        boolean ignoreSources) {
     public static final ListenerAccess INHERITED =
             new ListenerAccess(
                     Optional.empty(),
@@ -38,6 +39,7 @@ public record ListenerAccess(
                     false,
                     false,
                     Optional.empty(),
+                    false,
                     false);
 
     public static final KeyGroup KEYS = new KeyGroup();
@@ -97,6 +99,12 @@ public record ListenerAccess(
                     Types.BOOLEAN,
                     "false",
                     "Use neither auth.passwords.file nor stored passwords on this listener");
+    static final Key<Boolean> IGNORE_SOURCES =
+            KEYS.optional(
+                    "listeners.*.auth.ignoreSources",
+                    Types.BOOLEAN,
+                    "false",
+                    "Use no authSources on this listener, neither for topics nor for logins");
 
     static final Key<Path> ACL_FILE =
             KEYS.optional(
@@ -125,7 +133,8 @@ public record ListenerAccess(
                 values.find(IGNORE_SDK_SUFFIX, IGNORE_SDK_SUFFIX.path(name)).orElse(false),
                 values.find(IGNORE_PASSWORDS, IGNORE_PASSWORDS.path(name)).orElse(false),
                 values.file(ACL_FILE, ACL_FILE.path(name), problems),
-                values.find(STORED_ALLOW_RULES, STORED_ALLOW_RULES.path(name)).orElse(false));
+                values.find(STORED_ALLOW_RULES, STORED_ALLOW_RULES.path(name)).orElse(false),
+                values.find(IGNORE_SOURCES, IGNORE_SOURCES.path(name)).orElse(false));
     }
 
     public boolean offers(LoginMethod method) {
@@ -156,7 +165,7 @@ public record ListenerAccess(
                         ? global.issuers()
                         : List.of(),
                 global.webhook().filter(_ -> offers(LoginMethod.WEBHOOK)),
-                offers(LoginMethod.SOURCES) ? global.sources() : List.of());
+                offers(LoginMethod.SOURCES) && !ignoreSources ? global.sources() : List.of());
     }
 
     /** True if clients can connect here whatever the global settings are. */

@@ -113,7 +113,7 @@ final class ConnectAuthorization {
             return false;
         }
         CompletableFuture<?> answers =
-                new SubscriptionChecks(connection, broker, identity, decisions).resume(attached);
+                new SubscriptionChecks(connection, broker, identity, decisions, 0).resume(attached);
         if (answers.state() == Future.State.SUCCESS) {
             return false;
         }

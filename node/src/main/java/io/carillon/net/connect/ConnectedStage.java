@@ -81,6 +81,7 @@ public final class ConnectedStage implements Stage {
     private final @Nullable KeepAlive keepAlive;
     private final boolean hasWill;
     private final @Nullable ExternalSubscriptions external;
+    private final @Nullable SourceReview sourceReview;
     private @Nullable ProofExpiry proofExpiry;
     private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
@@ -128,19 +129,23 @@ public final class ConnectedStage implements Stage {
         this.open = open;
         Will will = negotiated.connect().will();
         this.hasWill = will != null;
-        this.external =
-                client.identity().external() == null
-                        ? null
-                        : new ExternalSubscriptions(
+        this.sourceReview =
+                SourceReview.appliesTo(client.identity())
+                        ? new SourceReview(
                                 connection,
                                 broker,
                                 client,
-                                session,
                                 will,
-                                () -> {
-                                    willWithdrawn = true;
-                                    renewAtShard();
-                                });
+                                new SourceReview.Listener(
+                                        this::renew,
+                                        this::withdrawWill,
+                                        session::permissionsChanged))
+                        : null;
+        this.external =
+                sourceReview == null || client.identity().external() == null
+                        ? null
+                        : new ExternalSubscriptions(
+                                connection, broker, client, session, sourceReview);
         this.usersWill =
                 will == null || client.identity().userName() == null
                         ? null
@@ -182,8 +187,8 @@ public final class ConnectedStage implements Stage {
      * no response to its first PUBLISH, and the next SUBACK is not for it.
      */
     void start() {
-        if (external != null) {
-            external.reviewIfNeeded();
+        if (sourceReview != null) {
+            sourceReview.connected();
         }
         if (!broker.features().autoSubscribe().isEmpty()) {
             try {
@@ -316,8 +321,8 @@ public final class ConnectedStage implements Stage {
         watchExpiry();
         if (!identity.grant().hasPermissionsOf(before.grant())) {
             session.permissionsChanged();
-            if (external != null) {
-                external.renewed();
+            if (sourceReview != null) {
+                sourceReview.recheckTopics();
             }
             if (publish != null) {
                 publish.permissionsChanged();
@@ -338,6 +343,11 @@ public final class ConnectedStage implements Stage {
             }
         }
         review(); // a revocation may have just checked the previous identity
+    }
+
+    private void withdrawWill() {
+        willWithdrawn = true;
+        renewAtShard();
     }
 
     /** The shard publishes the will if this node fails, and applies limits by group. */
@@ -455,6 +465,10 @@ public final class ConnectedStage implements Stage {
         open.users().leaves(client.identity().userName());
         if (keepAlive != null) {
             keepAlive.stop();
+        }
+        if (sourceReview != null) {
+            sourceReview.stop();
+            willWithdrawn |= sourceReview.isLoginWithdrawn();
         }
         if (proofExpiry != null) {
             connection.deliveryLoop().timeouts().clear(proofExpiry);
@@ -577,8 +591,8 @@ public final class ConnectedStage implements Stage {
         Refused gone = broker.access().whyExpelled(client.identity());
         if (gone != null) {
             connection.run(() -> connection.expel(gone.reason(), gone.cause()));
-        } else if (external != null) {
-            external.reviewIfNeeded();
+        } else if (sourceReview != null) {
+            sourceReview.reviewIfNeeded();
         }
     }
 

@@ -1,21 +1,16 @@
 package io.carillon.net.connect;
 
-import io.carillon.auth.Identity;
 import io.carillon.auth.source.ClientDecisions;
 import io.carillon.auth.source.ClientDecisions.Subscribed;
-import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Unsubscribe;
-import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.AuthorizationWait;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
-import io.carillon.net.loop.Timeouts;
-import io.carillon.net.publish.PublishTarget;
 import io.carillon.net.subscribe.SessionLink;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,16 +22,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the answers of external sources for the subscriptions and the will of a connected client.
- */
+/** Keeps the answers of external sources for the subscriptions of a connected client. */
 @OnEventLoop
-final class ExternalSubscriptions extends Timeouts.Entry {
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
+final class ExternalSubscriptions {
 
     /** The answers for removed subscriptions, whose messages may still be queued. */
     private static final int REMOVED_MAX = 32;
@@ -49,42 +38,28 @@ final class ExternalSubscriptions extends Timeouts.Entry {
     private final Client client;
     private final ClientDecisions decisions;
     private final SessionLink session;
-    private final Runnable willDenied;
+    private final SourceReview review;
     private final List<Unanswered> unanswered = new ArrayList<>();
     private final Set<String> unconfirmed = new HashSet<>();
     private final SequencedSet<String> removed = new LinkedHashSet<>();
-    private @Nullable PublishTarget will;
-    private Map<String, String> attributes;
     private boolean answered;
-    private boolean reviewing;
-    private boolean outdated;
-    private volatile int reviewedInvalidations;
-    private volatile long reviewedGeneration;
 
     ExternalSubscriptions(
             ClientConnection connection,
             Broker broker,
             Client client,
             SessionLink session,
-            @Nullable Will will,
-            Runnable willDenied) {
+            SourceReview review) {
         this.connection = connection;
         this.broker = broker;
         this.client = client;
         this.session = session;
-        this.willDenied = willDenied;
-        this.will =
-                will == null
-                        ? null
-                        : new PublishTarget(will.message().topic(), will.qos(), will.retain());
+        this.review = review;
         decisions = Objects.requireNonNull(ClientDecisions.of(client.identity()));
-        attributes = client.identity().attributes();
-        reviewedInvalidations = decisions.invalidationsAtLogin();
-        reviewedGeneration = broker.access().generation();
     }
 
     private SubscriptionChecks checks() {
-        return new SubscriptionChecks(connection, broker, client.identity(), decisions);
+        return new SubscriptionChecks(connection, broker, client.identity(), decisions, 0);
     }
 
     /** Returns false if the packet has to wait, and will be handled again. */
@@ -162,6 +137,10 @@ final class ExternalSubscriptions extends Timeouts.Entry {
                 unconfirmed.remove(filter);
                 decisions.subscriptions().remove(filter);
             }
+            Subscribed held = decisions.subscriptions().get(filter);
+            if (held != null) {
+                review.subscribed(held);
+            }
         }
     }
 
@@ -173,8 +152,7 @@ final class ExternalSubscriptions extends Timeouts.Entry {
                         filter,
                         (_, held) ->
                                 new Subscribed(held.filter(), qos, held.answers(), held.births()));
-        outdated = true;
-        connection.deliveryLoop().post(this::review);
+        connection.deliveryLoop().post(review::recheckTopics);
     }
 
     void unsubscribed(Unsubscribe packet) {
@@ -184,104 +162,5 @@ final class ExternalSubscriptions extends Timeouts.Entry {
         while (removed.size() > REMOVED_MAX) {
             decisions.subscriptions().remove(removed.removeFirst());
         }
-    }
-
-    /** The client has other attributes, which may change any answer. */
-    void renewed() {
-        outdated = true;
-        review();
-    }
-
-    /**
-     * Asks again after an invalidation, or if a changed local rule now leaves a decision to a
-     * source.
-     */
-    @AnyThread
-    void reviewIfNeeded() {
-        if (reviewedInvalidations != decisions.chain().invalidations()
-                || reviewedGeneration != broker.access().generation()) {
-            connection.deliveryLoop().post(this::review);
-        }
-    }
-
-    private void review() {
-        if (reviewing || connection.isClosed()) {
-            return;
-        }
-        int invalidations = decisions.chain().invalidations();
-        Identity identity = client.identity();
-        boolean all =
-                outdated
-                        || invalidations != reviewedInvalidations
-                        || !identity.attributes().equals(attributes);
-        outdated = false;
-        attributes = identity.attributes();
-        reviewedInvalidations = invalidations;
-        reviewedGeneration = broker.access().generation();
-        Map<String, Subscribed> before = new HashMap<>(decisions.subscriptions());
-        Map<String, QoS> filters = new LinkedHashMap<>();
-        before.forEach(
-                (text, each) -> {
-                    if (all
-                            || broker.access()
-                                    .whySubscribe(identity, each.filter(), each.qos())
-                                    .isPending()) {
-                        filters.put(text, each.qos());
-                    }
-                });
-        PublishTarget target = all ? will : null;
-        if (filters.isEmpty() && target == null) {
-            return;
-        }
-        reviewing = true;
-        CompletableFuture<Boolean> keepsWill =
-                target == null
-                        ? CompletableFuture.completedFuture(true)
-                        : decisions
-                                .inquire(identity, who -> target.decide(broker.access(), who))
-                                .thenApply(answers -> answers.decision().allowed());
-        var _ =
-                checks().ask(filters)
-                        .<Boolean, Runnable>thenCombine(
-                                keepsWill,
-                                (answers, keeps) -> () -> reviewed(before, answers, keeps))
-                        .exceptionally(_ -> this::retry)
-                        .thenAccept(connection.deliveryLoop()::post);
-    }
-
-    private void reviewed(
-            Map<String, Subscribed> before, Map<String, Subscribed> answers, boolean keepsWill) {
-        reviewing = false;
-        if (connection.isClosed()) {
-            return;
-        }
-        // A SUBSCRIBE may have installed a newer answer meanwhile.
-        before.forEach(
-                (text, old) ->
-                        decisions
-                                .subscriptions()
-                                .replace(text, old, answers.getOrDefault(text, old)));
-        session.permissionsChanged();
-        if (!keepsWill) {
-            will = null;
-            willDenied.run();
-        }
-        if (outdated) {
-            review();
-        } else {
-            reviewIfNeeded();
-        }
-    }
-
-    /** An outage revokes nothing: the previous answers hold until the source responds. */
-    private void retry() {
-        outdated = true;
-        connection.deliveryLoop().timeouts().set(this, RETRY_NANOS);
-    }
-
-    @Override
-    protected void timedOut() {
-        reviewing = false;
-        review();
     }
 }

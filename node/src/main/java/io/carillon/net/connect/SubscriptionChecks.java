@@ -22,10 +22,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the external sources about a client's subscriptions, a few at a time. */
+/**
+ * Asks the external sources about a client's subscriptions, a few at a time. It uses no answer from
+ * before {@code notBefore}.
+ */
 @AnyThread
 record SubscriptionChecks(
-        ClientConnection connection, Broker broker, Identity client, ClientDecisions decisions) {
+        ClientConnection connection,
+        Broker broker,
+        Identity client,
+        ClientDecisions decisions,
+        long notBefore) {
     private static final int CONCURRENCY = 8;
 
     /**
@@ -73,7 +80,7 @@ record SubscriptionChecks(
     private CompletableFuture<Subscribed> inquire(
             TopicFilter topics, QoS qos, @Nullable Subscribed births) {
         return decisions
-                .inquire(client, who -> broker.access().whySubscribe(who, topics, qos))
+                .inquire(client, notBefore, who -> broker.access().whySubscribe(who, topics, qos))
                 .thenApply(answers -> new Subscribed(topics, qos, answers, births));
     }
 

@@ -213,4 +213,56 @@ final class HttpSourceTest extends AccessFixture {
             ctl.expect(1, "may not grant topics", "acl", "check", "publish", "c");
         }
     }
+
+    @Test
+    void guessesThatMakeTheServiceFailAreRateLimited() throws Exception {
+        startWith(
+                "auth.passwords.failuresMax=1", "http.login.url=URL/?u=${username}&p=${password}");
+        service = _ -> "500 ";
+        for (int i = 0; i < 3; i++) {
+            assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("ann", "same"));
+        }
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("ann", "second"));
+        assertEquals(ReasonCode.CONNECTION_RATE_EXCEEDED, login("ann", "third"));
+    }
+
+    @Test
+    void aSuperuserFromAFormEndsWhenItsUserIsInvalidated() throws Exception {
+        startWith(
+                "grantTopics=true",
+                "aclCache=1d",
+                "http.login.url=URL/login/${username}",
+                "http.acl.url=URL/acl/${topic}");
+        service =
+                request ->
+                        request.startsWith("/login")
+                                ? "200 result=allow&is_superuser=true"
+                                : "200 result=deny";
+        try (UserClient root = connect("root", "pw")) {
+            assertTrue(root.publishes("a"));
+            service =
+                    request ->
+                            request.startsWith("/login") ? "200 result=allow" : "200 result=deny";
+            command("invalidate +ok", "auth-source invalidate --user root");
+            await().until(() -> !root.publishes("a"));
+        }
+    }
+
+    @Test
+    void aLocalAccountCanBeASuperuserWithoutRevealingItsPassword() throws Exception {
+        startWith(
+                "grantTopics=true",
+                "superusersOfAllLogins=true",
+                "aclCache=1d",
+                "http.login.url=URL/login/${username}/${password}",
+                "http.superuser.url=URL/super/${username}",
+                "http.acl.url=URL/acl/${topic}");
+        service = request -> request.startsWith("/super/backend") ? "204 " : "403 ";
+        try (UserClient backend = connect("backend", device("backend"));
+                UserClient pump = connect("pump", device("pump"))) {
+            assertTrue(backend.publishes("a") && backend.publishes("b"));
+            assertEquals(List.of("/super/backend "), requests);
+            assertFalse(pump.publishes("a"));
+        }
+    }
 }

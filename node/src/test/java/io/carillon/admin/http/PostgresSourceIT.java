@@ -31,6 +31,8 @@ final class PostgresSourceIT extends AccessFixture {
                                     "postgres.password=" + PostgresServer.PASSWORD,
                                     "postgres.hash=sha256",
                                     "postgres.saltPosition=suffix",
+                                    // Valid only if the server infers one type for both uses.
+                                    "postgres.superuserQuery=SELECT '0'::text = ${peerport} OR ${peerport} IS NULL",
                                     "postgres.loginQuery=SELECT * FROM users WHERE id = '${username}' AND '{\"a\":1}'::jsonb ? 'a'",
                                     "postgres.aclQuery=SELECT * FROM acl WHERE tenant = ${attr.tenant} ORDER BY id;")
                             .map(key -> "authSources.db." + key)

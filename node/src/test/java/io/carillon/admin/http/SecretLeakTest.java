@@ -14,7 +14,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.carillon.auth.AuthException;
-import io.carillon.auth.webhook.WebhookCheck;
+import io.carillon.auth.webhook.HttpService;
 import io.carillon.testing.TokenIssuer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -160,7 +160,7 @@ final class SecretLeakTest extends AccessFixture {
     @ValueSource(strings = {"X-Key: PLANTED\nX-Other: 1", "Bearer PLANTED:1"})
     void aMalformedHeaderFileIsNotQuoted(String content) throws IOException {
         Path file = Files.writeString(folder.resolve("header"), content);
-        AuthException error = assertThrows(AuthException.class, () -> WebhookCheck.header(file));
+        AuthException error = assertThrows(AuthException.class, () -> HttpService.header(file));
         assertClean(error + " " + error.getCause());
     }
 }

@@ -53,10 +53,9 @@ final class RemoteServiceTest {
                             .header("Accept", "application/jwk-set+json")
                             .build();
             assertEquals("{}", service.body(service.exchange(keys).get()));
-            assertEquals("{}", service.post("{}").get().body());
         }
         assertEquals(
-                List.of("application/jwk-set+json", "application/json"),
+                List.of("application/jwk-set+json"),
                 asked.stream().map(headers -> headers.getFirst("Accept")).toList());
         asked.forEach(headers -> assertNull(headers.getFirst("Upgrade")));
     }

@@ -1,14 +1,13 @@
 package io.carillon.auth.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.auth.AuthException;
-import io.carillon.auth.Login;
-import io.carillon.auth.Logins;
+import io.carillon.auth.source.LoginAnswer;
 import io.carillon.testing.Cost;
-import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever a service answers about a client: it says what becomes of it, or is no answer. */
 class AnswerFuzzTest {
     private static final Answers ANSWERS = new Answers();
-    private static final Login LOGIN = Logins.withPassword("c", "ann", "secret");
 
     static Stream<Arguments> answers() {
         return Stream.of(
@@ -36,14 +34,13 @@ class AnswerFuzzTest {
     }
 
     private static void read(String text) {
-        Answer answer;
+        LoginAnswer answer;
         try {
             answer = ANSWERS.parse(text);
         } catch (AuthException e) {
             assertNotNull(e.getMessage());
             return;
         }
-        answer.holds(Instant.EPOCH);
-        assertNotNull(answer.verdict(LOGIN, Instant.EPOCH));
+        assertEquals(answer.result() == LoginAnswer.Result.ALLOW, answer.userName() != null);
     }
 }

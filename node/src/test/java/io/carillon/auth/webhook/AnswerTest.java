@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.auth.AuthException;
-import io.carillon.auth.AuthResult;
 import io.carillon.auth.Grant;
-import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Logins;
 import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.source.LoginAnswer;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +28,7 @@ final class AnswerTest {
 
     @Test
     void itMaySayMoreThanYes() throws AuthException {
-        Answer answer =
+        LoginAnswer answer =
                 ANSWERS.parse(
                         "{\"result\":\"allow\",\"userName\":\"anna\",\"groups\":[\"a\"],"
                                 + "\"publish\":[\"a/#\"],\"expiresAt\":1800000000}");
@@ -40,8 +39,9 @@ final class AnswerTest {
                         null,
                         Instant.ofEpochSecond(1_800_000_000));
         assertEquals(
-                Optional.of(new AuthResult.Accepted(Identity.of("anna", login, grant))),
-                answer.verdict(login, Instant.EPOCH));
+                new LoginAnswer(
+                        LoginAnswer.Result.ALLOW, "result allow", grant, null, "anna", null),
+                answer);
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ final class AnswerTest {
     @Test
     void aDenialNeedsNeitherValidFieldsNorStatus200() throws AuthException {
         assertEquals(
-                Answer.Result.DENY,
+                LoginAnswer.Result.DENY,
                 ANSWERS.read(403, "{\"result\":\"deny\",\"userName\":\"\"}")
                         .orElseThrow()
                         .result());
@@ -93,9 +93,7 @@ final class AnswerTest {
 
     @Test
     void itMayNotKnowTheClient() throws AuthException {
-        assertEquals(
-                Optional.empty(),
-                ANSWERS.parse("{\"result\":\"ignore\"}").verdict(login, Instant.EPOCH));
+        assertEquals(LoginAnswer.Result.IGNORE, ANSWERS.parse("{\"result\":\"ignore\"}").result());
     }
 
     @ParameterizedTest
@@ -116,8 +114,8 @@ final class AnswerTest {
     @Test
     void itIsRememberedForAWhileAndTheOldestGoesFirst() throws AuthException {
         long[] now = {0};
-        AnswerCache<Answer> cache = new AnswerCache<>(100, 2, () -> now[0]);
-        Answer yes = ANSWERS.parse("{\"result\":\"allow\"}");
+        AnswerCache<LoginAnswer> cache = new AnswerCache<>(100, 2, () -> now[0]);
+        LoginAnswer yes = ANSWERS.parse("{\"result\":\"allow\"}");
         cache.keep("a", yes);
         cache.keep("b", yes);
         cache.keep("a", yes);

@@ -1,9 +1,9 @@
 package io.carillon.auth.webhook;
 
 import io.carillon.auth.AuthException;
-import io.carillon.auth.AuthResult;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
+import io.carillon.auth.source.LoginAnswer;
 import io.carillon.config.ConfigException;
 import io.carillon.config.Configs;
 import java.time.Instant;
@@ -27,21 +27,23 @@ public final class Answers {
         }
     }
 
-    Optional<Answer> read(int status, String json) throws AuthException {
-        return reader.read(status, json);
+    Optional<LoginAnswer> read(int status, String json) throws AuthException {
+        return reader.read(status, json, "ann");
     }
 
-    Answer parse(String json) throws AuthException {
+    LoginAnswer parse(String json) throws AuthException {
         return read(200, json).orElseThrow(() -> new AuthException("no result"));
     }
 
     /** Empty if the client is rejected. */
     public Optional<Identity> identity(String json, Login login) {
         try {
-            return parse(json).verdict(login, Instant.now()).orElseThrow()
-                            instanceof AuthResult.Accepted accepted
-                    ? Optional.of(accepted.identity())
-                    : Optional.empty();
+            return reader.read(200, json, login.userName())
+                    .filter(
+                            answer ->
+                                    answer.result() == LoginAnswer.Result.ALLOW
+                                            && !answer.hasExpired(Instant.now()))
+                    .map(answer -> Identity.of(answer.userName(), login, answer.grant()));
         } catch (AuthException _) {
             return Optional.empty();
         }

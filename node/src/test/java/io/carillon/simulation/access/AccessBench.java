@@ -58,6 +58,7 @@ final class AccessBench {
         final List<Integer> acknowledged = new ArrayList<>();
         boolean stalled;
         Will will;
+        byte[] password;
         private final String id;
         private final boolean clean;
         private Wire wire;
@@ -81,7 +82,7 @@ final class AccessBench {
                             0,
                             will,
                             Wire.userOf(id),
-                            null,
+                            password,
                             ConnectProperties.DEFAULT));
             run(1_000);
             return this;

@@ -1,12 +1,13 @@
 package io.carillon.simulation.world;
 
 import io.carillon.auth.SourceRules;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.source.LoginAnswer;
 import io.carillon.auth.source.RequestValues;
 import io.carillon.auth.source.SourceBackend;
-import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -41,25 +42,40 @@ public final class SimAuthService {
 
     public Health health = Health.UP;
     public Predicate<RequestValues> allows = _ -> true;
+
+    /** The topic requests that it fails on while it is up. */
+    public Predicate<RequestValues> failsOn = _ -> false;
+
+    public Function<RequestValues, LoginAnswer> logins =
+            values ->
+                    LoginAnswer.of(
+                            values.get("username").equals(USER)
+                                    ? LoginAnswer.Result.ALLOW
+                                    : LoginAnswer.Result.IGNORE,
+                            "simulated");
     public int topicRequests;
+    public int loginRequests;
 
     SourceBackend backend(World world) {
         return new SourceBackend() {
             @Override
             public CompletableFuture<LoginAnswer> login(RequestValues values) {
-                return respond(
-                        world,
-                        LoginAnswer.of(
-                                values.get("username").equals(USER)
-                                        ? LoginAnswer.Result.ALLOW
-                                        : LoginAnswer.Result.IGNORE,
-                                "simulated"));
+                loginRequests++;
+                return respond(world, logins.apply(values));
             }
 
             @Override
             public CompletableFuture<SourceRules> authorize(RequestValues values) {
                 topicRequests++;
-                return respond(world, SourceRules.always(allows.test(values), "authSources.sim"));
+                boolean fails = failsOn.test(values);
+                return respond(world, SourceRules.always(allows.test(values), "authSources.sim"))
+                        .thenCompose(
+                                rules ->
+                                        fails
+                                                ? CompletableFuture.failedFuture(
+                                                        CallFailure.ERROR.exception(
+                                                                "simulated bug"))
+                                                : CompletableFuture.completedFuture(rules));
             }
 
             @Override
@@ -76,9 +92,13 @@ public final class SimAuthService {
                     1 + world.upTo(health == Health.SLOW ? TIMEOUT_MILLIS : 20),
                     () -> response.complete(answer));
         } else {
+            CallFailure failure =
+                    health == Health.HANGING
+                            ? CallFailure.TIMEOUT
+                            : health == Health.FLAKY ? CallFailure.BUSY : CallFailure.UNREACHABLE;
             world.in(
                     health == Health.HANGING ? TIMEOUT_MILLIS : 1,
-                    () -> response.completeExceptionally(new IOException("simulated outage")));
+                    () -> response.completeExceptionally(failure.exception("simulated outage")));
         }
         return response;
     }

@@ -80,12 +80,20 @@ final class AuthSourceCommand {
 
     @Command(
             description =
-                    "Drops all cached logins and decisions on all nodes, and authorizes current subscriptions and wills again.",
+                    "Drops cached logins and decisions on all nodes, and rechecks the logins, subscriptions and wills of connected clients.",
             footer = "Exits with 1 if a node was not reached.")
-    int invalidate() {
+    int invalidate(
+            @Option(
+                            names = {"-u", "--user"},
+                            paramLabel = "USER",
+                            defaultValue = "",
+                            description =
+                                    "Only this user. Its clients are disconnected if the source now rejects their password, even a one-time password.")
+                    String user) {
         return show(
                 AclServiceGrpc.newBlockingStub(ctl.calls())
-                        .invalidateAuthCache(InvalidateAuthCacheRequest.getDefaultInstance()));
+                        .invalidateAuthCache(
+                                InvalidateAuthCacheRequest.newBuilder().setUser(user).build()));
     }
 
     private int show(AuthSourceReport report) {

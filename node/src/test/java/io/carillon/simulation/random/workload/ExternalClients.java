@@ -30,6 +30,7 @@ public final class ExternalClients implements Workload {
         run.settings.draw("authSources.sim.aclCache", "off", "2s", "1m");
         run.settings.sometimes("authSources.sim.loginCache", "off");
         run.settings.sometimes("authSources.sim.maxCalls", 1);
+        run.settings.sometimes("authSources.sim.loginRecheck", "2s", "off");
         run.settings.sometimes("authSources.sim.maxCacheEntries", 1, 3);
         members = List.of(clients.persistent("external1"), clients.clean("external2"));
         outsider = clients.persistent("external3");

@@ -1,0 +1,132 @@
+package io.carillon.auth.source;
+
+import io.carillon.auth.Operation;
+import io.carillon.auth.SourceRules;
+import io.carillon.auth.remote.AnswerCache;
+import io.carillon.auth.remote.CallFailure;
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Denies a topic that a working source fails on, so that the client's other packets can proceed. A
+ * control request between the failures proves that the source works. Without that proof, the
+ * failure is an outage, and the packet waits.
+ */
+@AnyThread
+final class FailingTopics {
+    /** How long a packet other than a QoS 0 message is retried first. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int SUSPECTS_MAX = 10_000;
+    private static final Operation PROBE =
+            new Operation.Publish(Topic.of("carillon/probe/0/0/0/0/0/0"), QoS.AT_MOST_ONCE, false);
+
+    private record Suspect(long since, boolean confirmed) {}
+
+    private record Control(String key, RequestValues request) {}
+
+    private final AuthSource source;
+    private final DecisionClock clock;
+    private final AnswerCache<Suspect> suspects;
+
+    /**
+     * The last two allowed requests. A denial proves less, because it may not need the service's
+     * database.
+     */
+    private volatile List<Control> controls = List.of();
+
+    FailingTopics(AuthSource source, DecisionClock clock) {
+        this.source = source;
+        this.clock = clock;
+        suspects = new AnswerCache<>(TimeUnit.MINUTES.toNanos(10), SUSPECTS_MAX, clock::elapsed);
+    }
+
+    void answered(String key, RequestValues request, boolean allowed) {
+        suspects.remove(key);
+        if (allowed) {
+            controls =
+                    Stream.concat(
+                                    Stream.of(new Control(key, request)),
+                                    controlOtherThan(key).stream())
+                            .toList();
+        }
+    }
+
+    private Optional<Control> controlOtherThan(String key) {
+        return controls.stream().filter(each -> !each.key().equals(key)).findFirst();
+    }
+
+    /** The answer of a retry, or a denial. Fails if this may be an outage. */
+    CompletableFuture<Dated<SourceRules>> isolate(
+            String key, RequestValues request, Throwable error) {
+        Optional<RequestValues> control =
+                controls.isEmpty()
+                        ? Optional.of(
+                                new RequestValues(
+                                        request.login(), request.attributes(), PROBE, false))
+                        : controlOtherThan(key).map(Control::request);
+        if (control.isEmpty() || isOutage(error)) {
+            return CompletableFuture.failedFuture(error);
+        }
+        Suspect suspect =
+                Objects.requireNonNullElse(suspects.find(key), new Suspect(clock.now(), false));
+        // Two retries, because a load balancer may alternate between a working and a broken server.
+        return source.fetchRules(control.get())
+                .whenComplete(
+                        (_, failure) -> {
+                            if (failure != null) {
+                                suspects.remove(key);
+                            }
+                        })
+                .thenCompose(_ -> retry(key, request, suspect, suspect.confirmed() ? 0 : 2, error));
+    }
+
+    private CompletableFuture<Dated<SourceRules>> retry(
+            String key, RequestValues request, Suspect suspect, int retries, Throwable error) {
+        if (isOutage(error)) {
+            return CompletableFuture.failedFuture(error);
+        }
+        if (retries > 0) {
+            return source.fetchRules(request)
+                    .whenComplete(
+                            (_, failure) -> {
+                                if (failure == null) {
+                                    suspects.remove(key);
+                                }
+                            })
+                    .exceptionallyCompose(next -> retry(key, request, suspect, retries - 1, next));
+        }
+        long now = clock.now();
+        boolean confirmed = now - suspect.since() >= PATIENCE_NANOS;
+        suspects.keep(key, new Suspect(suspect.since(), confirmed));
+        if (confirmed
+                || (request.operation() instanceof Operation.Publish publish
+                        && !publish.qos().acknowledged())) {
+            return CompletableFuture.completedFuture(
+                    new Dated<>(
+                            SourceRules.always(
+                                    false,
+                                    source.config().path()
+                                            + " fails on this topic, but answers for others; see that service's log"),
+                            now,
+                            0));
+        }
+        return CompletableFuture.failedFuture(error);
+    }
+
+    /** Under overload, any request may time out. */
+    private boolean isOutage(Throwable error) {
+        CallFailure kind = CallFailure.of(error);
+        return kind.concernsAllRequests()
+                || (kind == CallFailure.TIMEOUT
+                        && (source.topics().limiter.isBacklogged()
+                                || source.logins().limiter.isBacklogged()));
+    }
+}

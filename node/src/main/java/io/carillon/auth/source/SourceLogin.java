@@ -1,0 +1,192 @@
+package io.carillon.auth.source;
+
+import io.carillon.auth.Grant;
+import io.carillon.auth.Identity;
+import io.carillon.auth.Login;
+import io.carillon.auth.Proof;
+import io.carillon.auth.SourceRules;
+import io.carillon.config.auth.SourceConfig;
+import io.carillon.loop.AnyThread;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A login that a source has accepted, and its rechecks. A source rejects a used one-time password
+ * just like a deleted account, so a rejection withdraws the login only if the password is known to
+ * be reusable, or an operator named the user.
+ */
+@AnyThread
+public final class SourceLogin implements Proof {
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
+
+    private enum Password {
+        UNTESTED,
+        REUSABLE,
+        USED_UP
+    }
+
+    private final AuthSource source;
+    private final SourceChain chain;
+    private final String key;
+    private final Login login;
+    private final long connectedAt;
+    private volatile LoginAnswer answer;
+    private volatile @Nullable SourceRules rules;
+    private volatile long checkedAt;
+    private volatile Password password;
+    private volatile boolean wasSuperuser;
+    private volatile @Nullable String withdrawn;
+
+    /** Null while the login rests only on an answer for an earlier connection. */
+    private volatile @Nullable CompletableFuture<?> confirmation;
+
+    SourceLogin(
+            AuthSource source,
+            SourceChain chain,
+            String key,
+            Login login,
+            Dated<LoginAnswer> accepted,
+            boolean cached) {
+        SourceConfig.Recheck recheck = source.config().recheck();
+        this.source = source;
+        this.chain = chain;
+        this.key = key;
+        this.login = recheck.intervalMillis() == 0 ? login.withPassword(null) : login;
+        connectedAt = chain.clock().now();
+        answer = accepted.value();
+        rules = answer.rules();
+        checkedAt = accepted.askedAt();
+        wasSuperuser = answer.isSuperuser();
+        password =
+                recheck.reusablePasswords() || accepted.repeats() > 0 || login.password() == null
+                        ? Password.REUSABLE
+                        : Password.UNTESTED;
+        confirmation = cached && recheck.intervalMillis() > 0 ? null : DONE;
+    }
+
+    /** Null unless a source has accepted the client, and rechecks its logins. */
+    public static @Nullable SourceLogin recheckedOf(Identity client) {
+        return client.proof() instanceof SourceLogin own
+                        && own.source().recheck().intervalMillis() > 0
+                ? own
+                : null;
+    }
+
+    SourceConfig source() {
+        return source.config();
+    }
+
+    public SourceChain chain() {
+        return chain;
+    }
+
+    public Login login() {
+        return login;
+    }
+
+    public Grant grant() {
+        return answer.grant();
+    }
+
+    public @Nullable SourceRules rules() {
+        return rules;
+    }
+
+    /** Whether its answers have ever decided on topics. */
+    public boolean affectsTopics() {
+        return wasSuperuser || rules != null;
+    }
+
+    public long checkedAt() {
+        return checkedAt;
+    }
+
+    /**
+     * A superuser's login is repeated at once, to learn whether a later rejection means that it was
+     * withdrawn.
+     */
+    public long lifetimeNanos() {
+        long interval = TimeUnit.MILLISECONDS.toNanos(source().recheck().intervalMillis());
+        if (!wasSuperuser) {
+            return interval;
+        }
+        return password == Password.UNTESTED ? 0 : Math.min(interval, source.permissionNanos());
+    }
+
+    boolean isConfirmed() {
+        CompletableFuture<?> current = confirmation;
+        return current != null && current.isDone();
+    }
+
+    /** Repeats a cached login once, because it may lack a new grant. Never fails. */
+    CompletableFuture<?> confirm() {
+        CompletableFuture<?> current = confirmation;
+        if (current == null) {
+            current = recheck(connectedAt).handle((_, _) -> true);
+            confirmation = current;
+        }
+        return current;
+    }
+
+    /** Fails, and changes nothing, if the source is unavailable. */
+    public CompletableFuture<?> recheck(long notBefore) {
+        long namedAt =
+                Math.max(
+                        chain.clock().namedAt(login.userName()),
+                        chain.clock().namedAt(answer.userName()));
+        boolean named = namedAt > checkedAt;
+        long since = Math.max(Math.max(notBefore, namedAt), checkedAt + 1);
+        if (password == Password.USED_UP && !named) {
+            return recheckWithoutPassword(since);
+        }
+        return source.logins()
+                .get(key, since, () -> source.backend().recheck(RequestValues.of(login), answer))
+                .thenAccept(fresh -> apply(fresh, named));
+    }
+
+    private CompletableFuture<?> recheckWithoutPassword(long notBefore) {
+        List<String> fields = source().backend().superuserFields();
+        long now = chain.clock().now();
+        if (!wasSuperuser || fields.isEmpty() || fields.contains("password")) {
+            checkedAt = now;
+            return DONE;
+        }
+        return source.superuser(RequestValues.of(login.withPassword(null)), notBefore)
+                .thenAccept(
+                        flag -> {
+                            rules = flag.value();
+                            checkedAt = Math.min(now, flag.askedAt());
+                        });
+    }
+
+    private synchronized void apply(Dated<LoginAnswer> fresh, boolean named) {
+        if (fresh.askedAt() < checkedAt || withdrawn != null) {
+            return;
+        }
+        LoginAnswer latest = fresh.value();
+        if (latest.result() == LoginAnswer.Result.ALLOW) {
+            answer = latest;
+            rules = latest.rules();
+            wasSuperuser |= latest.isSuperuser();
+            password = Password.REUSABLE;
+        } else if (password == Password.REUSABLE || named) {
+            withdrawn = source().path() + " no longer accepts its login (" + latest.detail() + ")";
+            rules = SourceRules.always(false, withdrawn);
+        } else {
+            password = Password.USED_UP;
+        }
+        checkedAt = fresh.askedAt();
+    }
+
+    @Override
+    public @Nullable String whyWithdrawn() {
+        return withdrawn;
+    }
+
+    @Override
+    public boolean isFromSource() {
+        return true;
+    }
+}
