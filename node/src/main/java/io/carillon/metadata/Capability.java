@@ -87,6 +87,8 @@ public enum Capability {
 
     /** The nodes that count for the quorum are stored. Older releases would not update the row. */
     STORED_ROSTER(FeatureLevel.V5),
+    /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
+    PHC_PBKDF2_HASHES(FeatureLevel.V5),
     ;
 
     private final int level;

@@ -21,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads users from CSV with a header row. The header determines the delimiter. */
 final class CsvUsers {
-    private static final Pattern DELIMITER = Pattern.compile("[,;\\t|]");
-
-    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
-
     /** Titles, Excel's delimiter hint and comments may precede the header. */
     private static final int PREAMBLE_LINES_MAX = 20;
 
@@ -46,7 +42,7 @@ final class CsvUsers {
         if (text.lines().skip(skipped).findFirst().filter(CsvUsers::isHeader).isEmpty()) {
             throw missingHeader(1);
         }
-        CSVFormat format = format(text.lines().skip(skipped).findFirst().orElse(""));
+        CSVFormat format = CsvFile.format(text.lines().skip(skipped).findFirst().orElse(""));
         CsvUsers reader = new CsvUsers(report, users);
         long line = skipped + 1;
         try (BufferedReader in = new BufferedReader(new StringReader(text))) {
@@ -67,20 +63,10 @@ final class CsvUsers {
     }
 
     private static boolean isHeader(String line) {
-        return DELIMITER.splitAsStream(line).anyMatch(cell -> field(cell) == UserField.NAME);
+        return CsvFile.DELIMITER.splitAsStream(line).anyMatch(cell -> field(cell) == UserField.NAME);
     }
 
-    /** Spaces after delimiters are padding only if the header has them too. */
-    private static CSVFormat format(String header) {
-        String unquoted = QUOTED.matcher(header).replaceAll("x");
-        Matcher found = DELIMITER.matcher(unquoted);
-        String delimiter = found.find() ? found.group() : ",";
-        return CSVFormat.RFC4180
-                .builder()
-                .setDelimiter(delimiter)
-                .setIgnoreSurroundingSpaces(unquoted.contains(delimiter + " "))
-                .get();
-    }
+    
 
     private void row(long line, List<String> cells) throws Refused {
         if (cells.stream().allMatch(String::isBlank)) {

@@ -1,5 +1,6 @@
 package io.carillon.admin.user;
 
+import io.carillon.auth.password.Pbkdf2Hash;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.util.Timestamps;
@@ -151,7 +152,7 @@ record UserRepository(
     }
 
     /** Fails for hashes that another node might not understand. */
-    void requireReadable(List<String> hashes) throws Refused {
+    void requireReadable(List<String> hashes) throws Refused { if (hashes.stream().anyMatch(hash -> hash.startsWith(Pbkdf2Hash.PHC_PREFIX))) { MetadataCalls.require(store.features(), Capability.PHC_PBKDF2_HASHES, "a $pbkdf2- hash"); }
         if (hashes.stream().anyMatch(hash -> hash.contains("$either$"))) {
             MetadataCalls.require(
                     store.features(),

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 public final class ForeignHashes {
     /** The formats of mosquitto-go-auth and Django. */
     private static final Pattern PBKDF2 =
-            Pattern.compile("(PBKDF2\\$|pbkdf2_)sha(1|256|512)\\$(\\d+)\\$([^$]+)\\$([\\w+/=]+)");
+            Pattern.compile("(?:PBKDF2\\$|pbkdf2_)sha(1|256|512)\\$(\\d+)\\$([^$]+)\\$([\\w+/=]+)");
 
-    private static final int ITERATIONS_MAX = 2_000_000;
+    
     private static final int HASH_BYTES_MIN = 16;
 
     private ForeignHashes() {}
@@ -37,7 +37,7 @@ public final class ForeignHashes {
                     MessageDigest.isEqual(
                             decode(hash), Digests.digest(digest, salted(layout, salt, password)));
             case PBKDF2_SHA1, PBKDF2_SHA256, PBKDF2_SHA512 ->
-                    matchesPbkdf2(digest, password, salt, layout.iterations(), decode(hash));
+                    new Pbkdf2Hash(digest, layout.iterations(), salt, decode(hash)).matches(password);
         };
     }
 
@@ -45,16 +45,7 @@ public final class ForeignHashes {
             throws PasswordFileException {
         Matcher parts = PBKDF2.matcher(hash);
         if (parts.matches()) {
-            byte[] salt =
-                    hash.startsWith("PBKDF2") && layout.base64Salt()
-                            ? Fields.bytes(parts.group(4), 1, 1_024)
-                            : parts.group(4).getBytes(UTF_8);
-            return matchesPbkdf2(
-                    "SHA-" + parts.group(2),
-                    password,
-                    salt,
-                    Fields.cost("the number of iterations", parts.group(3), 1, ITERATIONS_MAX),
-                    Fields.bytes(parts.group(5), HASH_BYTES_MIN, 1_024));
+            return Pbkdf2Hash.of(parts, hash.startsWith("PBKDF2") && layout.base64Salt()).matches(password); } if (hash.startsWith(Pbkdf2Hash.PHC_PREFIX)) { return Pbkdf2Hash.parsePhc(hash, layout.base64Salt()).matches(password);
         }
         if (!hash.contains("$")) {
             throw new PasswordFileException(
@@ -63,13 +54,7 @@ public final class ForeignHashes {
         return PasswordHash.parse(hash).matches(password);
     }
 
-    /** The blocks of a longer key are independent, so the first proves the password. */
-    private static boolean matchesPbkdf2(
-            String digest, byte[] password, byte[] salt, int iterations, byte[] hash) {
-        byte[] block = Digests.pbkdf2(digest, password, salt, iterations);
-        int length = Math.min(block.length, hash.length);
-        return MessageDigest.isEqual(Arrays.copyOf(block, length), Arrays.copyOf(hash, length));
-    }
+    
 
     private static byte[] salted(HashLayout layout, byte[] salt, byte[] password) {
 

@@ -55,7 +55,7 @@ final class ImportCommand {
                 paramLabel = "NAME",
                 split = ",",
                 description =
-                        "Import without this untranslatable or unknown option, although clients may gain access; may be repeated.")
+                        "Import without this untranslatable or unknown option, although clients may gain or lose access; may be repeated.")
         Set<String> ignored = new HashSet<>();
     }
 
@@ -85,15 +85,14 @@ final class ImportCommand {
                 steps);
     }
 
-    @Command(description = "Imports the output of 'emqx ctl data export'.")
+    @Command(description = "Imports the output of 'emqx ctl data export', or the configuration of EMQX 5.")
     void emqx(
             @Parameters(
                             paramLabel = "FILE",
                             description =
-                                    "The .tar.gz or emqx.conf of EMQX 5, or the .json of 4.3 and 4.4.")
-                    Path file,
-            @Mixin Steps steps) {
-        run(EmqxImport.read(file, steps.ignored), steps);
+                                    "The .tar.gz, emqx.conf, environment file or Compose file of EMQX 5, or the .json of 4.3 and 4.4.")
+                    Path file, @Option(names = "--with", paramLabel = "FILE", description = "An emqx.conf, environment file or Compose file that overrides it; may be repeated.") @Nullable List<Path> overrides, @Mixin Steps steps) {
+        run(EmqxImport.read(file, overrides == null ? List.of() : overrides, steps.ignored), steps);
     }
 
     private void run(ImportPlan plan, Steps steps) {

@@ -38,7 +38,10 @@ public final class Restrictions {
         }
     }
 
-    public void unknown(String option) {
+    /** Clients would be locked out, so no file is written unless the operator accepts that. */
+public void refuseLockout(String option, String reason) { if (!ignored.contains(option)) { refusals.add(new Refusal(option, reason)); } }
+
+public void unknown(String option) {
         refuse(option, "unknown option, which might restrict access");
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.api.cli.importer.emqx;
 
+import io.carillon.api.cli.importer.ImportPlan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
@@ -47,32 +48,25 @@ final class Archive {
     private final Map<String, byte[]> tables = new TreeMap<>();
     private JsonObject config = new JsonObject();
 
-    private boolean configFile;
+    private boolean configFile; private ConfigFiles files = new ConfigFiles(List.of());
 
     private Archive() {}
 
-    /** A configuration file instead of an export, with the ACL file that lies beside it. */
-    static Archive ofConfig(Path file) throws IOException {
-        Archive archive = new Archive();
-        archive.configFile = true;
-        archive.config = hocon(SourceFiles.text(file), String.valueOf(file.getFileName()));
-        if (Stream.of("authentication", "authorization", "listeners")
-                .noneMatch(archive.config::has)) {
-            throw new IOException("it has neither authentication, authorization nor listeners");
-        }
-        JsonObject authorization = Json.object(archive.config, "authorization");
-        if (!authorization.has("sources") && Files.exists(file.resolveSibling("acl.conf"))) {
-            authorization.add("sources", JsonParser.parseString("[{type: file, path: acl.conf}]"));
-            archive.config.add("authorization", authorization);
-        }
-        for (JsonObject source : Json.objects(authorization, "sources")) {
-            Path rules = file.resolveSibling(Json.text(source, "path").replaceFirst(".*/", ""));
-            if (!source.has("rules") && Files.isRegularFile(rules)) {
-                source.addProperty("rules", SourceFiles.text(rules));
-            }
-        }
-        return archive;
-    }
+    /** Configuration files instead of an export. */
+static Archive ofConfig(List<Path> files) throws IOException {
+Archive archive = new Archive().with(files);
+archive.configFile = true;
+if (Stream.of("authentication", "authorization", "listeners", "auth").noneMatch(archive.config::has)) { throw new IOException("it has neither authentication, authorization nor listeners"); }
+return archive;
+}
+
+/** Applies the files that override its configuration. */
+Archive with(List<Path> overrides) throws IOException { files = new ConfigFiles(overrides); files.applyTo(config); return this; }
+
+ConfigFiles files() { return files; }
+
+/** An export is still of use without some clients, for its users and state. Bare settings are not. */
+void locksOut(String option, String reason, ImportPlan plan) { if (configFile) { plan.restrictions().refuseLockout(option, reason); } }
 
     boolean isConfigFile() {
         return configFile;
@@ -105,7 +99,7 @@ final class Archive {
         return archive;
     }
 
-    private static JsonObject hocon(String text, String name) throws IOException {
+    static JsonObject hocon(String text, String name) throws IOException {
         try {
             Config parsed =
                     ConfigFactory.parseString(

@@ -62,7 +62,12 @@ final class Authorization {
         }
         for (JsonObject source : Json.objects(config, "sources")) {
             if (whole && Json.flag(source, "enable", true)) {
-                whole = addSource(source, table, Json.object(config, "cache"));
+                if (archive.isConfigFile() && Json.text(source, "type").equals("built_in_database")) { archive.locksOut("built_in_database", "its rules are only in an export; import that, and add these files with --with", plan); }
+whole = addSource(source, table, Json.object(config, "cache"));
+if (!whole && !rules.hasCatchAll()) { archive.locksOut(Json.text(source, "type"), "this rule source is missing or not supported, so clients would lose its topics and those of later sources", plan); }
+if (!superusers.isEmpty() && !order.isEmpty() && !order.getFirst().equals("file")) {
+rules.continueAsDefaults(); // superusers must precede the source, and the other rules follow it
+}
             } else if (!whole) {
                 findings.dropped(
                         "rule source",
@@ -71,20 +76,11 @@ final class Authorization {
             }
         }
         if (order.stream().anyMatch(name -> !name.equals("file"))) {
-            plan.settings()
-                    .put(
-                            "acl.order",
-                            Stream.concat(order.stream(), Stream.of("file")).distinct().toList());
-            if (!order.getFirst().equals("file")) {
-                superusers.forEach(
-                        user ->
-                                findings.loses(
-                                        "user",
-                                        user,
-                                        "is a superuser, but "
-                                                + order.getFirst()
-                                                + " is asked first; put file first in acl.order"));
-            }
+            if (!superusers.isEmpty() && !order.getFirst().equals("file")) {
+if (order.contains("file") && !order.getLast().equals("file")) { restrictions.refuse("authorization.sources", "with superusers, local rules between two external sources would follow both"); }
+order.addFirst("file");
+}
+plan.settings().put("acl.order", Stream.concat(order.stream(), Stream.of("file")).distinct().toList());
         }
         if (List.of("", "allow").contains(Json.text(config, "no_match"))) {
             if (whole) {
@@ -108,9 +104,7 @@ final class Authorization {
             findings.loses("setting", "no_match", "has an unknown value, which is taken as deny");
         }
         if (Json.text(config, "deny_action").equals("disconnect")) {
-            findings.changed(
-                    "setting",
-                    "deny_action",
+            findings.gains("setting", "deny_action",
                     "a denied request fails, but the client stays connected");
         }
     }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** EMQX's settings outside authentication and authorization that decide what a client may do. */
-record BrokerSettings(ImportPlan plan) {
+record BrokerSettings(Archive archive, ImportPlan plan) {
     private static final Map<String, String> FLAGS =
             Map.of(
                     "use_username_as_clientid",
@@ -37,7 +37,7 @@ record BrokerSettings(ImportPlan plan) {
 
     private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,9})([KMG]?)B?");
 
-    void translate(JsonObject config) {
+    void translate() { JsonObject config = archive.config();
         JsonObject mqtt = Json.object(config, "mqtt");
         mqtt.keySet().forEach(key -> mqtt(mqtt, key));
         JsonObject zones = Json.object(config, "zones");
@@ -148,7 +148,11 @@ record BrokerSettings(ImportPlan plan) {
                             "authenticator",
                             name + ".authentication",
                             "the users of a single listener are not imported");
-        }
+archive.locksOut(name + ".authentication", "authentication per listener is not supported, so its clients would be locked out", plan); }
+if (Json.text(listener, "enable_authn").equals("false") && archive.config().has("authentication")) {
+plan.findings().dropped("listener", name, "its clients need no login; add a listener with auth.allowAnonymous, auth.ignorePasswords and auth.ignoreSources");
+archive.locksOut(name + ".enable_authn", "a listener without authentication is not imported, so its clients would be locked out", plan);
+}
     }
 
     private void refuseIf(boolean restricts, String option) {

@@ -148,12 +148,12 @@ final class ExternalSource {
         boolean verified =
                 encrypted
                         && (Json.text(ssl, "verify").equals("verify_peer") || ssl.has("certfile"));
-        source.database(
+        List<String> options = new ArrayList<>(); if (encrypted && !verified) { options.add("sslmode=require"); } if (Json.flag(config, "disable_prepared_statements", false)) { options.add("prepareThreshold=0"); } source.database(
                 Json.text(config, "server"),
                 Json.text(config, "database"),
                 Json.text(config, "username"),
                 Json.text(config, "password"),
-                encrypted && !verified ? "?sslmode=require" : "");
+                options.isEmpty() ? "" : "?" + String.join("&", options));
         if (verified) {
             tls();
         }

@@ -1,5 +1,6 @@
 package io.carillon.api.cli.importer.emqx;
 
+import io.carillon.api.cli.importer.UserFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
@@ -17,8 +18,7 @@ import javax.crypto.spec.PBEKeySpec;
 
 /** EMQX's password hashes as lines of the password file have them. */
 final class Hashes {
-    private static final Pattern BCRYPT =
-            Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+    
 
     /** By the length of their hashes in hexadecimal. */
     private static final Map<Integer, String> DIGESTS =
@@ -39,7 +39,7 @@ final class Hashes {
         boolean saltFirst = !position.equals("suffix");
         return switch (Json.text(algorithm, "name")) {
             case "", "md5", "sha", "sha256", "sha512", "bcrypt" ->
-                    BCRYPT.matcher(hash).matches()
+                    UserFile.BCRYPT.matcher(hash).matches()
                             ? Optional.of(hash)
                             : digest(saltFirst, used, hash);
             case "pbkdf2" -> pbkdf2(algorithm, salt, hash);

@@ -21,7 +21,7 @@ final class RuleList {
     private final Findings findings;
     private final Pattern placeholders;
     private final AclYaml acl;
-    private boolean hasCatchAll;
+    private boolean hasCatchAll; private boolean asDefaults;
 
     RuleList(ImportPlan plan, Pattern placeholders) {
         this.plan = plan;
@@ -97,7 +97,7 @@ final class RuleList {
                             && given.options().isEmpty()
                             && (given.filter() == null || given.filter().equals("#"));
             hasCatchAll |= catchAll;
-            add(catchAll ? given.asDefault() : given.withWho(who), literal);
+            add((catchAll || asDefaults ? given.asDefault() : given).withWho(who), literal);
         }
     }
 
@@ -121,7 +121,7 @@ final class RuleList {
         } else if (literal) {
             acl.add(rule.exact());
             if (rule.allows() && rule.action() == Action.SUBSCRIBE) {
-                acl.add(new AccessRule(rule.who(), true, Action.RECEIVE, filter).verbatim());
+                AccessRule delivery = new AccessRule(rule.who(), true, Action.RECEIVE, filter).verbatim(); acl.add(asDefaults ? delivery.asDefault() : delivery);
             }
         } else {
             // Whether # covers $ topics depends on EMQX's version, so take the stricter reading.
@@ -157,7 +157,10 @@ final class RuleList {
         }
     }
 
-    boolean hasCatchAll() {
+    /** The following rules decide only if no source does. */
+void continueAsDefaults() { asDefaults = true; }
+
+boolean hasCatchAll() {
         return hasCatchAll;
     }
 

@@ -1,5 +1,7 @@
 package io.carillon.api.cli.importer.mosquitto;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.SourceFiles;
@@ -8,8 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A file or plugin that authenticates or authorizes clients. */
-record SecuritySource(Kind kind, Path file) {
+/** A file or plugin that authenticates or authorizes clients.
+ *
+ * @param goAuth the plugin that it belongs to, or null */ record SecuritySource(Kind kind, Path file, @Nullable GoAuthPlugin goAuth) {
+SecuritySource(Kind kind, Path file) { this(kind, file, null); }
+
     /** {@code UNKNOWN} is a plugin without a file that the importer reads. */
     enum Kind {
         PASSWORDS,
@@ -33,7 +38,7 @@ record SecuritySource(Kind kind, Path file) {
                 if (plugin.name().isEmpty()
                         ? plugin.owner().equals(scope)
                         : isUsed(plugin, scope)) {
-                    of(plugin, conf, plan).ifPresent(sources::add);
+                    sources.addAll(of(plugin, conf, plan));
                 }
             }
             scope.last("password_file")
@@ -46,7 +51,10 @@ record SecuritySource(Kind kind, Path file) {
                     .ifPresent(
                             name -> sources.add(new SecuritySource(Kind.ACL, conf.require(name))));
         }
-        return sources;
+        if (sources.stream().anyMatch(each -> each.goAuth == null && each.kind != Kind.PASSWORDS)) {
+sources.stream().flatMap(each -> Stream.ofNullable(each.goAuth)).forEach(goAuth -> plan.restrictions().refuse(goAuth.plugin().line().key(), "mosquitto-go-auth together with acl_file or another plugin on one listener is not supported"));
+}
+return sources;
     }
 
     /** A plugin that no listener uses was probably meant to protect one. */
@@ -76,7 +84,7 @@ record SecuritySource(Kind kind, Path file) {
                 .replaceFirst("^(?:.*[/\\\\])?mosquitto_(\\w+)\\.(?:so|dll|dylib)$", "$1");
     }
 
-    private static Optional<SecuritySource> of(
+    private static List<SecuritySource> of(
             ConfFile.Plugin plugin, ConfFile conf, ImportPlan plan) {
         if (isHarmless(plugin)) {
             plan.findings()
@@ -84,14 +92,12 @@ record SecuritySource(Kind kind, Path file) {
                             "plugin",
                             plugin.path(),
                             "does not control access; its function and its data are not imported");
-            return Optional.empty();
+            return List.of();
         }
         GoAuthPlugin goAuth = new GoAuthPlugin(plugin, plan);
-        if (goAuth.isSupported()) {
-            goAuth.translate(conf);
-            return Optional.of(new SecuritySource(Kind.UNKNOWN, Path.of("")));
-        }
-        return Optional.of(
+        if (goAuth.isGoAuth()) {
+// Listeners that repeat the same options share one translation.
+return conf.plugins().stream().filter(other -> other.path().equals(plugin.path()) && other.values().equals(plugin.values())).map(first -> new GoAuthPlugin(first, plan)).findFirst().orElse(goAuth).translate(conf); } return List.of(
                 switch (library(plugin)) {
                     case "dynamic_security" ->
                             new SecuritySource(
