@@ -4,7 +4,7 @@
 import { call, may, Problem, seesPayloads } from '../api.js';
 import { ask } from '../parts/dialog.js';
 import { decisions, explanation } from '../parts/explanation.js';
-import { address, ago, badge, bytes, count, duration, name } from '../parts/format.js';
+import { address, ago, badge, bytes, count, duration, name, pairs, visible } from '../parts/format.js';
 import { button, choice, field, form, QOS } from '../parts/forms.js';
 import { facts, row, section, table } from '../parts/layout.js';
 import { Payloads } from '../parts/payload.js';
@@ -145,6 +145,7 @@ function details(
         Protocol: connection.protocol,
         TLS: connection.tls,
         Certificate: connection.certificate && name(connection.certificate),
+        Attributes: pairs(connection.attributes) && visible(pairs(connection.attributes)),
         'Keep alive': duration(connection.keepAlive),
         Published: `${count(connection.messagesIn)} (${bytes(connection.bytesIn)})`,
         Received: `${count(connection.messagesOut)} (${bytes(connection.bytesOut)})`,

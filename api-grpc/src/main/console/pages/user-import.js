@@ -69,7 +69,7 @@ export function userImport(view) {
     () => html`<h1>Import users</h1>
     <section>
       <p class="quiet">
-        CSV with a header row, JSON Lines or a JSON array. Fields: <code>name, password, password_hash, salt, groups, disabled, description</code>.
+        CSV with a header row, JSON Lines or a JSON array. Fields: <code>name, password, password_hash, salt, groups, attr.NAME, disabled, description</code>.
         Only the name is required. For large files use <code>carillonctl user import</code>.
       </p>
       <fieldset ?disabled=${busy}>${upload}</fieldset>

@@ -2,7 +2,7 @@
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
-import { address, badge, expiry, name, rulesLink, visible } from '../parts/format.js';
+import { address, badge, expiry, name, pairs, rulesLink, visible } from '../parts/format.js';
 import { choice, field, form, pattern } from '../parts/forms.js';
 import { heading, missing, row, table } from '../parts/layout.js';
 import { loopbackNotice } from '../parts/loopback.js';
@@ -75,6 +75,7 @@ export function users(view) {
     Credentials: describeCredentials,
     Groups: (each) =>
       row(...each.groups.map((group) => html`<a href=${address('acl', { group })}>${visible(group)}</a>`)),
+    Attributes: (each) => visible(pairs(each.attributes)),
     Description: (each) => visible(each.description),
     ACL: (each) => rulesLink({ user: each.name }, each.rules.length),
     ...(may('UserService/UpdateUser') && { Actions: actions }),

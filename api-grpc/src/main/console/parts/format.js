@@ -90,3 +90,10 @@ export const dateTime = (time) => html`<time datetime=${time}>${expiry(time)}</t
  */
 export const rulesLink = (owner, rules) =>
   html`<a href=${address('acl', owner)}>${rules}&nbsp;${rules === 1 ? 'rule' : 'rules'}</a>`;
+
+/** @param {Record<string, string>} values */
+export const pairs = (values) =>
+  Object.entries(values)
+    .map(([key, value]) => `${key}=${value}`)
+    .sort()
+    .join(', ');

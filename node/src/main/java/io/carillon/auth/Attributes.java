@@ -1,5 +1,6 @@
 package io.carillon.auth;
 
+import java.util.TreeMap;
 import io.carillon.config.auth.AttributeMapping;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +55,12 @@ public final class Attributes {
         return Map.copyOf(attributes);
     }
 
-    /** The union, in which {@code preferred} wins. */
+    /** Adds the client's attributes to the reason of a decision, for operators. */
+public static AccessDecision explain(AccessDecision decision, Identity client) {
+return client.attributes().isEmpty() || decision.by().isEmpty() ? decision : decision.withHint("its attributes are " + new TreeMap<>(client.attributes()));
+}
+
+/** The union, in which {@code preferred} wins. */
     public static Map<String, String> merge(
             Map<String, String> preferred, Map<String, String> others) {
         if (preferred.isEmpty() || others.isEmpty()) {

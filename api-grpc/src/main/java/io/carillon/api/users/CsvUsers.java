@@ -1,5 +1,8 @@
 package io.carillon.api.users;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.ImportedUser;
 import java.io.BufferedReader;
@@ -25,7 +28,7 @@ final class CsvUsers {
     private static final int PREAMBLE_LINES_MAX = 20;
 
     private final List<@Nullable UserField> columns = new ArrayList<>();
-    private List<String> headings = List.of();
+    private final Map<Integer, String> attributeColumns = new HashMap<>(); private List<String> headings = List.of();
     private boolean columnsUnknown;
     private final UserImportReport report;
     private final Consumer<ImportedUser> users;
@@ -111,7 +114,7 @@ final class CsvUsers {
     }
 
     private boolean hasSameColumns(List<String> cells) {
-        return IntStream.range(0, cells.size())
+        return IntStream.range(0, cells.size()).allMatch(i -> Objects.equals(AttributeFields.nameOf(cells.get(i)), attributeColumns.get(i))) && IntStream.range(0, cells.size())
                 .allMatch(
                         i ->
                                 field(cells.get(i)) == null
@@ -143,7 +146,7 @@ final class CsvUsers {
         headings = normalize(cells);
         for (String heading : cells) {
             UserField field = UserField.of(heading);
-            if (field == null) {
+            String attribute = AttributeFields.nameOf(heading); if (attribute != null) { attributeColumns.put(columns.size(), attribute); } else if (field == null) {
                 report.ignore(heading.strip());
             } else if (columns.contains(field)) {
                 throw UserList.invalid(
@@ -171,7 +174,7 @@ final class CsvUsers {
             UserField field = i < columns.size() ? columns.get(i) : null;
             if (field != null) {
                 field.set(user, value(cells.get(i)));
-            }
+            } else if (attributeColumns.get(i) instanceof String attribute) { AttributeFields.set(user, attribute, value(cells.get(i))); }
         }
         user.setName(Spreadsheets.unescape(user.getName()));
         int salt = columns.indexOf(UserField.SALT);

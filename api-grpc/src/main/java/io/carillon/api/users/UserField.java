@@ -16,12 +16,12 @@ enum UserField {
     PASSWORD_HASH("passwordhash", "passwordhashes", "hash"),
     SALT("salt"),
     GROUPS("groups", "group"),
-    DISABLED("disabled"),
+    ATTRIBUTES("attributes", "attrs", "clientattrs"), DISABLED("disabled"),
     ENABLED("enabled", "active"),
     DESCRIPTION("description", "comment");
 
     private static final Pattern FILLER = Pattern.compile("[\\h\\uFEFF_-]");
-    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;|\\r\\n]");
+    static final Pattern LIST_SEPARATOR = Pattern.compile("[,;|\\r\\n]");
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<String> spellings;
@@ -67,7 +67,7 @@ enum UserField {
                     user.setDisabled(flag(value) == (this == DISABLED));
                 }
             }
-            case DESCRIPTION -> user.setDescription(value);
+            case ATTRIBUTES -> AttributeFields.setAll(user, value); case DESCRIPTION -> user.setDescription(value);
         }
     }
 

@@ -54,7 +54,7 @@ public final class UserList {
     }
 
     /** Legacy code pages are rejected: a wrong guess would silently change passwords. */
-    private static String decode(byte[] file) throws Refused {
+    static String decode(byte[] file) throws Refused {
         int mark = file.length < 2 ? 0 : ByteBuffer.wrap(file).getChar();
         try {
             return mark == 0xFEFF || mark == 0xFFFE

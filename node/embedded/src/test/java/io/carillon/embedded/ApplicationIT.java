@@ -71,6 +71,8 @@ final class ApplicationIT {
                   auth.jwt.secretFile needs com.nimbusds:nimbus-jose-jwt on the class path
                   auth.passwords.file needs org.bouncycastle:bcpkix-jdk18on and \
                 com.ongres.stringprep:saslprep on the class path
+                  authSources.a.http.login.url needs com.nimbusds:nimbus-jose-jwt and com.google.code.gson:gson on the class path
+                  authSources.b.postgres.url needs org.postgresql:postgresql and com.zaxxer:HikariCP on the class path
                   listeners.tls.tls.privateKey needs org.bouncycastle:bcpkix-jdk18on on the class path
                 """,
                 Files.readString(output));

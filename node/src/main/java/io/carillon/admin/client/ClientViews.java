@@ -1,5 +1,6 @@
 package io.carillon.admin.client;
 
+import java.util.TreeMap;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Connection;
@@ -67,7 +68,7 @@ final class ClientViews {
         if (info.certificate() != null) {
             connection.setCertificate(info.certificate().getSubjectX500Principal().getName());
         }
-        return connection.build();
+        return connection.putAllAttributes(new TreeMap<>(info.identity().attributes())).build();
     }
 
     /** The durable session, or the will of a client without one. */

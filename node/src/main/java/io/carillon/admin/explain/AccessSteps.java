@@ -6,6 +6,7 @@ import io.carillon.admission.OfflineAccess;
 import io.carillon.admission.Principals;
 import io.carillon.api.Refused;
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.Topic;
@@ -45,7 +46,7 @@ record AccessSteps(OfflineAccess access, Shards shards, Steps steps) {
         String id = row.clientId();
         Identity client = Await.answer(access.identify(id, row.principal()));
         AccessDecision login = access.whyLogin(client);
-        AccessDecision receiving = access.whyReceive(client, topic);
+        AccessDecision receiving = Attributes.explain(access.whyReceive(client, topic), client);
         if (row.userName() == null && !(login.allowed() && receiving.allowed())) {
             steps.stops(
                     Check.AUTHORIZATION,

@@ -17,6 +17,7 @@ import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.source.ClientDecisions;
 import io.carillon.backpressure.Cause;
 import io.carillon.backpressure.SlowedPublishers;
@@ -131,7 +132,7 @@ public final class Explainer {
                                                                 asked.qos(),
                                                                 false))
                                 .join()
-                        : state.publishing();
+                        : state.publishing(); publishing = Attributes.explain(publishing, state.identity());
         if (publishing.isPending()) {
             steps.stops(
                     AUTHORIZATION,
@@ -304,7 +305,7 @@ public final class Explainer {
                         + state.identity().listener()
                         + " as "
                         + user(state));
-        AccessDecision receiving = state.receiving();
+        AccessDecision receiving = Attributes.explain(state.receiving(), state.identity());
         if (receiving.allowed() && !receiving.by().isEmpty()) {
             steps.passes(
                     AUTHORIZATION, id + " may receive " + asked.topic() + receiving.inBrackets());

@@ -40,7 +40,7 @@ public record NodeChecklist(
         List<Finding> found = new ArrayList<>();
         config.listeners().values().forEach(listener -> checkListener(listener, found));
         checkCertificates(found);
-        checkSources(found);
+        checkSources(found); checkAbsentGroups(found);
         checkStorage(found);
         checkRejections(found);
         checkLimits(found);
@@ -99,11 +99,16 @@ public record NodeChecklist(
 
     private boolean sourcesDenyByDefault(ListenerConfig listener) {
         return listener.access().aclFile().or(() -> config.find(AclKeys.FILE)).isEmpty()
-                && config.auth().sources().stream()
+                && !listener.access().ignoreSources() && config.auth().sources().stream()
                         .anyMatch(each -> each.authorizes() && !each.ownClientsOnly());
     }
 
-    private void checkSources(List<Finding> found) {
+    private void checkAbsentGroups(List<Finding> found) {
+if (!policy.groupDenyRules().isEmpty() || aclFiles.stream().anyMatch(AclFile::hasGroupDenyRule)) {
+for (String text : config.absentGroupsWarnings()) { found.add(warning("AbsentGroups", "A group has deny rules, but " + text + ".", "Set the key, and restart the node; see docs/claims.md.")); }
+} }
+
+private void checkSources(List<Finding> found) {
         for (SourceConfig source : config.auth().sources()) {
             if (source.isUnprotected()) {
                 found.add(

@@ -12,6 +12,7 @@ import io.carillon.api.v1.ReloadedAcl;
 import io.carillon.auth.Access;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AccountCheck;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
@@ -93,7 +94,7 @@ public record AclAnswers(
         if (decision.isPending()) {
             throw new Refused(Code.UNAVAILABLE, decision.by());
         }
-        String by = decision.by().isEmpty() ? noRules : decision.by();
+        String by = decision.by().isEmpty() ? noRules : Attributes.explain(decision, identity).by();
         if (denied == null && asked.getListener().isEmpty()) {
             by += exceptions(asked, identity, decision.allowed());
         }
@@ -186,7 +187,7 @@ public record AclAnswers(
                 null,
                 InetSocketAddress.createUnresolved("unknown", 0),
                 asked.getListener(),
-                new Grant(Set.copyOf(asked.getGroupsList()), null, null, null),
+                new Grant(Set.copyOf(asked.getGroupsList()), null, null, null, asked.getAttributesMap()),
                 asked.getUser().isEmpty() ? Proof.ANONYMOUS : Proof.LASTING);
     }
 }

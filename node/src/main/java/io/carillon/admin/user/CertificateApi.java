@@ -51,10 +51,10 @@ final class CertificateApi extends CertificateServiceImplBase {
     private static final int RANDOM_SERIAL_BITS = 48;
 
     private final MetadataStore store;
-    private final InstantSource clock;
+    private final CertificateHolders holders; private final InstantSource clock;
     private final boolean checksFingerprints;
 
-    CertificateApi(MetadataStore store, InstantSource clock, boolean checksFingerprints) {
+    CertificateApi(MetadataStore store, CertificateHolders holders, InstantSource clock, boolean checksFingerprints) { this.holders = holders;
         this.store = store;
         this.clock = clock;
         this.checksFingerprints = checksFingerprints;
@@ -124,7 +124,8 @@ final class CertificateApi extends CertificateServiceImplBase {
                                         .setRevokedBy(Reply.caller().name()));
         if (!request.getReason().isEmpty()) {
             row.setReason(request.getReason());
-        }
+        } CertificateChange closed = holders.find(row.getId()); // afterwards, they are gone
+
         CertificateChange.Builder done =
                 commit(
                         List.of(
@@ -140,7 +141,7 @@ final class CertificateApi extends CertificateServiceImplBase {
             done.addWarnings(
                     "certificates of other CAs may have this short serial number, and are rejected too; prefer the certificate's file");
         }
-        return done.setRevoked(row).build();
+        return done.mergeFrom(closed).setRevoked(row).build();
     }
 
     private static RevokedCertificate.Builder ofSerial(String text) throws Refused {

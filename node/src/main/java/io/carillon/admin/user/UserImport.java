@@ -11,6 +11,7 @@ import io.carillon.api.users.UserList;
 import io.carillon.api.v1.ImportUsersRequest;
 import io.carillon.api.v1.ImportUsersResponse;
 import io.carillon.api.v1.ImportedUser;
+import io.carillon.auth.Attributes;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
@@ -142,7 +143,7 @@ final class UserImport {
         StoredUser old = before.row();
         UserSnapshot user =
                 before.with(
-                        old.withProfile(
+                        old.withAttributes(Attributes.merge(line.getAttributesMap(), old.attributes())).withProfile(
                                 line.getReplaceGroups() || line.getGroupsCount() > 0
                                         ? line.getGroupsList()
                                         : old.groups(),

@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.auth.Grant;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.auth.AccessDecision;
@@ -120,7 +121,9 @@ public final class AclFile implements Authorizer {
         return rules.groupNames().distinct().toList();
     }
 
-    public Path path() {
+    public boolean hasGroupDenyRule() { return policy().restricts(Grant.UNKNOWN_GROUP); }
+
+public Path path() {
         return path;
     }
 

@@ -49,9 +49,9 @@ public record HttpSourceConfig(
             ClientTemplate url,
             Map<String, ClientTemplate> headers,
             Optional<ClientTemplate> body) {
-        List<String> fields() {
-            return Stream.of(Stream.of(url), headers.values().stream(), body.stream())
-                    .flatMap(each -> each)
+        Stream<ClientTemplate> templates() { return Stream.of(Stream.of(url), headers.values().stream(), body.stream()).flatMap(each -> each); }
+
+List<String> fields() { return templates()
                     .flatMap(each -> each.fields().stream())
                     .distinct()
                     .toList();

@@ -1,10 +1,11 @@
 package io.carillon.net.connect;
 
+import io.carillon.text.ShellWord;
 import java.util.regex.Pattern;
 
 /** The command line by which an operator gives a session to another user, ready for a shell. */
 final class GiveCommand {
-    private static final Pattern PLAIN = Pattern.compile("[\\w.:/@%+=][\\w.:/@%+=-]*");
+    
 
     private GiveCommand() {}
 
@@ -12,12 +13,10 @@ final class GiveCommand {
         boolean isLikeOption = clientId.startsWith("-") || userName.startsWith("-");
         return "carillonctl session give "
                 + (isLikeOption ? "-- " : "")
-                + word(clientId)
+                + ShellWord.of(clientId)
                 + " "
-                + word(userName);
+                + ShellWord.of(userName);
     }
 
-    private static String word(String text) {
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
+    
 }

@@ -1,5 +1,7 @@
 package io.carillon.node.init;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import io.carillon.config.schema.Types;
 import io.carillon.pem.CertificateAuthority;
 import io.carillon.pem.CertificateFile;
@@ -88,7 +90,13 @@ record CaDirectory(Path root) {
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /**
+    /** The copies that {@link #archive} has made, by device. */
+Map<String, List<Path>> archivedDevices() throws IOException {
+Path previous = devices().resolve("previous");
+return Files.exists(previous) ? namesIn(previous, PEM).stream().collect(Collectors.groupingBy(name -> name.replaceFirst("\\.\\p{XDigit}+$", ""), Collectors.mapping(name -> previous.resolve(name + PEM), Collectors.toList()))) : Map.of();
+}
+
+/**
      * Atomically, because a node may be reloading it. An existing file keeps its owner and
      * permissions.
      */

@@ -1,5 +1,7 @@
 package io.carillon.api.cli;
 
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
@@ -82,7 +84,7 @@ final class AclCommand {
                             names = {"-g", "--group"},
                             paramLabel = "GROUP",
                             description = "A group from the client's token; may be repeated.")
-                    List<String> groups,
+                    List<String> groups, @Option(names = "--attribute", paramLabel = "NAME=VALUE", description = "An attribute from the client's credentials; may be repeated.") @Nullable Map<String, String> attributes,
             @Option(
                             names = {"-q", "--qos"},
                             paramLabel = "QOS",
@@ -120,7 +122,7 @@ final class AclCommand {
                         .setTopic(topic);
         if (groups != null) {
             request.addAllGroups(groups);
-        }
+        } if (attributes != null) { request.putAllAttributes(attributes); }
         CheckAclResponse answer = stub().checkAcl(request.build());
         Table table = new Table("NODE", "ALLOWED", "!BY");
         boolean allowed = true;

@@ -1,12 +1,16 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.users.BindingList;
+import java.nio.file.Files;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.BindCertificatesRequest;
 import io.carillon.api.v1.CertificateBinding;
+import io.carillon.api.Refused;
 import io.carillon.api.v1.CertificateChange;
+import io.carillon.api.v1.CertificateConnections;
 import io.carillon.api.v1.CertificateServiceGrpc;
 import io.carillon.api.v1.ListCertificateBindingsRequest;
 import io.carillon.api.v1.ListCertificateBindingsResponse;
@@ -90,14 +94,19 @@ final class ClientCertCommands {
             RevokedCertificate revoked = change.getRevoked();
             done(
                     change,
-                    "Revoked the %s %s. To undo: carillonctl cert reinstate %s"
+                    "Revoked the %s %s.%s To undo: carillonctl cert reinstate %s"
                             .formatted(
                                     revoked.getScope(),
                                     file == null
                                             ? revoked.getSerial()
                                             : "of " + revoked.getSubject(),
-                                    revoked.getId()));
-        }
+                                    change.hasClosed() ? " " + describe(change.getClosed()) : "", revoked.getId())); }
+
+private String describe(CertificateConnections closed) {
+int count = closed.getCount();
+String result = count == 0 ? "Closed 0 connections." : "Closed %d %s: %s%s.".formatted(count, count == 1 ? "connection" : "connections", String.join(", ", closed.getClientIdsList()), count > closed.getClientIdsCount() ? " and others" : "");
+return key ? result : result + " Other certificates with its key stay valid; FILE --key revokes them too.";
+}
     }
 
     @Command(name = "reinstate", description = "Lifts the revocation of a client certificate.")
@@ -164,7 +173,7 @@ final class ClientCertCommands {
         @Option(
                 names = "--from",
                 paramLabel = "FILE",
-                description = "Instead: a file with lines of USER,CERTIFICATE. Safe to repeat.")
+                description = "Instead: a CSV file of USER,CERTIFICATE, with or without a header row. Safe to repeat.")
         @Nullable Path file;
 
         @Override
@@ -196,24 +205,8 @@ final class ClientCertCommands {
 
         private static List<CertificateBinding> read(Path file) {
             try {
-                return TextFile.read(file)
-                        .lines()
-                        .filter(line -> !line.isBlank())
-                        .map(Bind::parse)
-                        .toList();
-            } catch (IOException e) {
-                throw new Problem("cannot read " + file + ": " + e.getMessage());
-            }
-        }
-
-        private static CertificateBinding parse(String line) {
-            int comma = line.lastIndexOf(',');
-            if (comma < 1) {
-                throw new Problem(
-                        "the line '" + Cell.printable(line) + "' is not USER,CERTIFICATE");
-            }
-            return binding(line.substring(0, comma).strip(), line.substring(comma + 1).strip());
-        }
+                return BindingList.read(Files.readAllBytes(file)).stream().map(row -> binding(row.user(), row.certificate())).toList();
+} catch (IOException | Refused | IllegalArgumentException e) { throw new Problem("cannot read " + file + ": " + e.getMessage()); } }
 
         private static CertificateBinding binding(String user, String certificate) {
             return CertificateBinding.newBuilder()

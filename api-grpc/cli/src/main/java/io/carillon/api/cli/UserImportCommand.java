@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
         name = "import",
         description = "Imports users from CSV with a header row, JSON Lines or a JSON array.",
         footer =
-                "Fields: name, password, password_hash, salt, groups, disabled, description. Valid lines are imported; exits with 1 if any line fails.")
+                "Fields: name, password, password_hash, salt, groups, attr.NAME, disabled, description. Valid lines are imported; exits with 1 if any line fails.")
 final class UserImportCommand implements Callable<Integer> {
     private static final int FILE_BYTES_MAX = 100 << 20;
     private static final int BATCH_USERS = 1_000;

@@ -1,5 +1,8 @@
 package io.carillon.api.cli.output;
 
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
@@ -114,4 +117,7 @@ public final class Texts {
         long rest = seconds % large / small;
         return seconds / large + name + (rest == 0 ? "" : " " + rest + smallName);
     }
+
+/** Such as {@code site=north, tenant=acme}. */
+public static String pairs(Map<String, String> values) { return new TreeMap<>(values).entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(", ")); }
 }
