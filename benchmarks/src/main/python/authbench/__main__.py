@@ -1,5 +1,5 @@
 """Logs devices in at a service that takes 20 ms, and compares the CPU time of a PUBLISH under a
-cached decision and under a stored rule."""
+cached decision and under a stored rule. Then a fleet reconnects through services of limited capacity."""
 import argparse
 import asyncio
 import contextlib
@@ -8,12 +8,14 @@ import json
 import resource
 import signal
 import statistics
+import sys
 import tempfile
 import time
 from pathlib import Path
 
 from linkbench.brokers import free_address, running
 
+from . import storm
 from .peers import Client, Service, message
 
 WARMUP_ROUNDS = 5
@@ -27,12 +29,18 @@ def parse_options():
     parser.add_argument("--devices", type=int, default=10_000, help="clients that log in (10000)")
     parser.add_argument("--concurrency", type=int, default=2_000, help="pending logins (2000)")
     parser.add_argument("--messages", type=int, default=400_000, help="per client and round (400000)")
+    parser.add_argument("--only", choices=("cost", "storm"), help="run only this part")
+    parser.add_argument("--rates", type=int, nargs="+", default=[5, 50, 500], help="logins/s of the services (5 50 500)")
+    parser.add_argument("--nodes", type=int, nargs="+", default=[1, 3], help="nodes that share a service (1 3)")
+    parser.add_argument("--seconds", type=int, default=30, help="the service's work for one fleet (30)")
     parser.add_argument("--host", default="127.0.0.1", help="the loopback address to listen on")
     parser.add_argument("--carillon", type=Path, required=True, help="the distribution (this build's)")
     parser.add_argument("--work", type=Path, required=True, help="for data and logs (target/auth)")
     options = parser.parse_args()
     if min(options.devices, options.concurrency) < 1 or options.messages < max(TOPIC_COUNTS):
         parser.error(f"--devices and --concurrency must be positive, and --messages at least {max(TOPIC_COUNTS)}")
+    if min(options.seconds, *options.rates, *options.nodes) < 1:
+        parser.error("--seconds, --rates and --nodes must be positive")
     return options
 
 
@@ -111,11 +119,7 @@ async def measure_decisions(options, pid, stored, cached):
         print(f"| {topics} | {by_rule:.0f} | {by_cache:.0f} | {ratio:.2f} |", flush=True)
 
 
-async def main(options):
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
-    _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
-    options.work.mkdir(parents=True, exist_ok=True)
+async def measure_cost(options):
     service = Service()
     server = await asyncio.start_server(service.serve, options.host, 0)
     mqtt, api = free_address(options.host), free_address(options.host)
@@ -127,5 +131,32 @@ async def main(options):
             await measure_decisions(options, node.pid, stored, await Client.connect(mqtt, "cached", "secret"))
 
 
+async def measure_storm(options, rate, count):
+    """The nodes are standalone, because those of a cluster don't coordinate their logins either."""
+    service = storm.LimitedService(rate)
+    server = await asyncio.start_server(service.serve, options.host, 0, backlog=1024)
+    with contextlib.closing(server), contextlib.ExitStack() as stack:
+        nodes = []
+        for number in range(count):
+            nodes.append(free_address(options.host))
+            data = stack.enter_context(tempfile.TemporaryDirectory(dir=options.work))
+            command = node_command(options, data, nodes[-1], (options.host, 0), server.sockets[0].getsockname())
+            stack.enter_context(running(command, options.work / f"storm-{number}.log", "carillon ready"))
+        return await storm.measure(service, nodes, options.seconds)
+
+
+async def main(options):
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+    options.work.mkdir(parents=True, exist_ok=True)
+    if options.only != "storm":
+        await measure_cost(options)
+    if options.only == "cost":
+        return True
+    print(storm.HEADER)
+    return all([await measure_storm(options, rate, count) for rate in options.rates for count in options.nodes])
+
+
 if __name__ == "__main__":
-    asyncio.run(main(parse_options()))
+    sys.exit(0 if asyncio.run(main(parse_options())) else 1)

@@ -15,12 +15,15 @@ class Service:
     def __init__(self):
         self.in_flight = self.peak = 0
 
+    async def work(self):
+        await asyncio.sleep(0.02)
+
     async def serve(self, reader, writer):
         with contextlib.closing(writer), contextlib.suppress(EOFError, OSError, asyncio.CancelledError):
             while await reader.readuntil(b"\r\n\r\n"):
                 self.in_flight += 1
                 self.peak = max(self.peak, self.in_flight)
-                await asyncio.sleep(0.02)
+                await self.work()
                 self.in_flight -= 1
                 writer.write(self.ALLOW)
 
