@@ -1,10 +1,10 @@
 package io.carillon.auth;
 
-import java.util.TreeMap;
 import io.carillon.config.auth.AttributeMapping;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +56,13 @@ public final class Attributes {
     }
 
     /** Adds the client's attributes to the reason of a decision, for operators. */
-public static AccessDecision explain(AccessDecision decision, Identity client) {
-return client.attributes().isEmpty() || decision.by().isEmpty() ? decision : decision.withHint("its attributes are " + new TreeMap<>(client.attributes()));
-}
+    public static AccessDecision explain(AccessDecision decision, Identity client) {
+        return client.attributes().isEmpty() || decision.by().isEmpty()
+                ? decision
+                : decision.withHint("its attributes are " + new TreeMap<>(client.attributes()));
+    }
 
-/** The union, in which {@code preferred} wins. */
+    /** The union, in which {@code preferred} wins. */
     public static Map<String, String> merge(
             Map<String, String> preferred, Map<String, String> others) {
         if (preferred.isEmpty() || others.isEmpty()) {

@@ -1,11 +1,11 @@
 package io.carillon.config;
 
-import io.carillon.config.auth.ForeignPlaceholders;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.ForeignPlaceholders;
 import io.carillon.config.auth.IntrospectionConfig;
 import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.JwtKeys;
@@ -422,16 +422,11 @@ public record CarillonConfig(
                                                                 + each.message())));
     }
 
-    /** For issuers whose {@code absentGroups} was left at its default. They matter only if a group has a deny rule. */
-public List<String> absentGroupsWarnings() {
-return auth.issuers().stream().filter(jwt -> jwt.claims().groups().isPresent()).map(jwt -> jwt.key("absentGroups")).filter(key -> !values.isGiven(key))
-.map("a token without its groups claim gets the deny rules of every group, and MQTT 3.1.1 acknowledges denied messages: set %s to none if your provider omits an empty list, or to unknown to accept that"::formatted).toList();
-}
-
-/** The warnings that stored users and access settings cannot resolve. */
+    /** The warnings that stored users and access settings cannot resolve. */
     public List<String> deploymentWarnings() {
         List<String> warnings = new ArrayList<>();
-        auth.issuers().forEach(jwt -> warnings.addAll(jwt.warnings())); auth.sources().forEach(source -> warnings.addAll(ForeignPlaceholders.warnings(source)));
+        auth.issuers().forEach(jwt -> warnings.addAll(jwt.warnings()));
+        auth.sources().forEach(source -> warnings.addAll(ForeignPlaceholders.warnings(source)));
         if (get(ClusterKeys.ENABLED)) {
             warnings.addAll(
                     ClusterKeys.warnings(get(ClusterKeys.SIZE), addresses, discovery, clusterTls));

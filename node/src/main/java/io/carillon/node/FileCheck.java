@@ -73,8 +73,8 @@ public final class FileCheck {
                                         sink.login().tls(),
                                         sink.login().passwordFile()));
         check.certificates(config, out);
-// Whatever the ACL files say, because stored rules cannot be read here.
-config.absentGroupsWarnings().forEach(warning -> out.println("warning: " + warning));
+        // Whatever the ACL files say, because stored rules cannot be read here.
+        config.auth().absentGroupsWarnings().forEach(warning -> out.println("warning: " + warning));
         if (check.problems.isEmpty()) {
             out.println("the configuration is valid");
             return 0;

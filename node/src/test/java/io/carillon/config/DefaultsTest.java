@@ -57,7 +57,7 @@ final class DefaultsTest {
             auth.clientId ANY
             auth.http.allTopicsIf ABSENT
             auth.http.cache 60000
-            auth.http.loginRecheck 10m
+            auth.http.loginRecheck 600000
             auth.http.maxCacheEntries 10000
             auth.http.maxCalls 256
             auth.http.noAnswer DENY

@@ -106,7 +106,8 @@ final class ManagedCertificatesTest {
                 .addDisconnectedListener(context -> end.complete(context.getCause()))
                 .buildBlocking()
                 .connect();
-        ctl(0, command.startsWith("cert revoke") ? "Closed 1 connection: a" : "", command); assertInstanceOf(Mqtt5DisconnectException.class, end.get(30, TimeUnit.SECONDS));
+        ctl(0, command.startsWith("cert revoke") ? "Closed 1 connection: a" : "", command);
+        assertInstanceOf(Mqtt5DisconnectException.class, end.get(30, TimeUnit.SECONDS));
         assertEquals(NOT_AUTHORIZED, connect(node.client("a", certificate)));
     }
 

@@ -61,12 +61,17 @@ final class FileCheckTest {
         assertTrue(output.toString(UTF_8).contains("  " + key + ": "), output.toString(UTF_8));
     }
 
-@ParameterizedTest @CsvSource({"auth.jwt.", "issuers.plant."})
-void aGroupsClaimWarnsUntilAbsentGroupsIsSet(String prefix) throws Exception {
-String settings = "%1$ssecretFile=%2$s %1$salgorithms=HS256 %1$sissuer=plant %1$saudience=mqtt %1$sgroupsClaim=groups".formatted(prefix, Files.writeString(folder.resolve("secret"), "s".repeat(48)));
-assertEquals(0, check(settings + " " + prefix + "absentGroups=unknown"));
-assertEquals("the configuration is valid\n", output.toString(UTF_8));
-assertEquals(0, check(settings));
-assertTrue(output.toString(UTF_8).contains("set " + prefix + "absentGroups to none"));
-}
+    @ParameterizedTest
+    @CsvSource({"auth.jwt.", "issuers.plant."})
+    void aGroupsClaimWarnsUntilAbsentGroupsIsSet(String prefix) throws Exception {
+        String settings =
+                "%1$ssecretFile=%2$s %1$salgorithms=HS256 %1$sissuer=plant %1$saudience=mqtt %1$sgroupsClaim=groups"
+                        .formatted(
+                                prefix,
+                                Files.writeString(folder.resolve("secret"), "s".repeat(48)));
+        assertEquals(0, check(settings + " " + prefix + "absentGroups=unknown"));
+        assertEquals("the configuration is valid\n", output.toString(UTF_8));
+        assertEquals(0, check(settings));
+        assertTrue(output.toString(UTF_8).contains("set " + prefix + "absentGroups to none"));
+    }
 }

@@ -1,8 +1,5 @@
 package io.carillon.api.users;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.ImportedUser;
 import java.io.BufferedReader;
@@ -10,11 +7,12 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
@@ -28,7 +26,8 @@ final class CsvUsers {
     private static final int PREAMBLE_LINES_MAX = 20;
 
     private final List<@Nullable UserField> columns = new ArrayList<>();
-    private final Map<Integer, String> attributeColumns = new HashMap<>(); private List<String> headings = List.of();
+    private final Map<Integer, String> attributeColumns = new HashMap<>();
+    private List<String> headings = List.of();
     private boolean columnsUnknown;
     private final UserImportReport report;
     private final Consumer<ImportedUser> users;
@@ -66,10 +65,10 @@ final class CsvUsers {
     }
 
     private static boolean isHeader(String line) {
-        return CsvFile.DELIMITER.splitAsStream(line).anyMatch(cell -> field(cell) == UserField.NAME);
+        return CsvFile.DELIMITER
+                .splitAsStream(line)
+                .anyMatch(cell -> field(cell) == UserField.NAME);
     }
-
-    
 
     private void row(long line, List<String> cells) throws Refused {
         if (cells.stream().allMatch(String::isBlank)) {
@@ -114,12 +113,18 @@ final class CsvUsers {
     }
 
     private boolean hasSameColumns(List<String> cells) {
-        return IntStream.range(0, cells.size()).allMatch(i -> Objects.equals(AttributeFields.nameOf(cells.get(i)), attributeColumns.get(i))) && IntStream.range(0, cells.size())
-                .allMatch(
-                        i ->
-                                field(cells.get(i)) == null
-                                        || (i < columns.size()
-                                                && field(cells.get(i)) == columns.get(i)));
+        return IntStream.range(0, cells.size())
+                        .allMatch(
+                                i ->
+                                        Objects.equals(
+                                                AttributeFields.nameOf(cells.get(i)),
+                                                attributeColumns.get(i)))
+                && IntStream.range(0, cells.size())
+                        .allMatch(
+                                i ->
+                                        field(cells.get(i)) == null
+                                                || (i < columns.size()
+                                                        && field(cells.get(i)) == columns.get(i)));
     }
 
     /** After a byte order mark, the parser keeps a cell's quotes. */
@@ -146,7 +151,10 @@ final class CsvUsers {
         headings = normalize(cells);
         for (String heading : cells) {
             UserField field = UserField.of(heading);
-            String attribute = AttributeFields.nameOf(heading); if (attribute != null) { attributeColumns.put(columns.size(), attribute); } else if (field == null) {
+            String attribute = AttributeFields.nameOf(heading);
+            if (attribute != null) {
+                attributeColumns.put(columns.size(), attribute);
+            } else if (field == null) {
                 report.ignore(heading.strip());
             } else if (columns.contains(field)) {
                 throw UserList.invalid(
@@ -172,9 +180,12 @@ final class CsvUsers {
                                 .formatted(cells.size(), columns.size()));
             }
             UserField field = i < columns.size() ? columns.get(i) : null;
+            String attribute = attributeColumns.get(i);
             if (field != null) {
                 field.set(user, value(cells.get(i)));
-            } else if (attributeColumns.get(i) instanceof String attribute) { AttributeFields.set(user, attribute, value(cells.get(i))); }
+            } else if (attribute != null) {
+                AttributeFields.set(user, attribute, value(cells.get(i)));
+            }
         }
         user.setName(Spreadsheets.unescape(user.getName()));
         int salt = columns.indexOf(UserField.SALT);

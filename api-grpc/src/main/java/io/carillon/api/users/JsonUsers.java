@@ -93,7 +93,10 @@ final class JsonUsers {
             while (in.hasNext()) {
                 String key = in.nextName();
                 UserField field = UserField.of(key);
-                String attribute = AttributeFields.nameOf(key); if (attribute != null) { attribute(in, attribute, user); } else if (field == null) {
+                String attribute = AttributeFields.nameOf(key);
+                if (attribute != null) {
+                    attribute(in, attribute, user);
+                } else if (field == null) {
                     report.ignore(key);
                     in.skipValue();
                 } else if (!seen.add(field)) {
@@ -123,7 +126,13 @@ final class JsonUsers {
         } else if (type == JsonToken.BOOLEAN
                 && (field == UserField.DISABLED || field == UserField.ENABLED)) {
             field.set(user, String.valueOf(in.nextBoolean()));
-        } else if (type == JsonToken.BEGIN_OBJECT && field == UserField.ATTRIBUTES) { in.beginObject(); while (in.hasNext()) { attribute(in, in.nextName(), user); } in.endObject(); } else if (type == JsonToken.BEGIN_ARRAY && field == UserField.GROUPS) {
+        } else if (type == JsonToken.BEGIN_OBJECT && field == UserField.ATTRIBUTES) {
+            in.beginObject();
+            while (in.hasNext()) {
+                attribute(in, in.nextName(), user);
+            }
+            in.endObject();
+        } else if (type == JsonToken.BEGIN_ARRAY && field == UserField.GROUPS) {
             user.setReplaceGroups(true).addAllGroups(texts(in, field));
         } else if (type == JsonToken.BEGIN_ARRAY && field == UserField.PASSWORD_HASH) {
             user.addAllPasswordHashes(texts(in, field));
@@ -133,15 +142,29 @@ final class JsonUsers {
     }
 
     static void readAttributes(String object, ImportedUser.Builder user) throws Refused {
-try (JsonReader in = reader(object)) { value(in, UserField.ATTRIBUTES, user); var _ = in.peek(); // rejects trailing text
-} catch (IOException | IllegalStateException _) { throw UserList.invalid("attributes is not a valid JSON object"); }
-}
+        try (JsonReader in = reader(object)) {
+            value(in, UserField.ATTRIBUTES, user);
+            var _ = in.peek(); // rejects trailing text
+        } catch (IOException | IllegalStateException _) {
+            throw UserList.invalid("attributes is not a valid JSON object");
+        }
+    }
 
-private static void attribute(JsonReader in, String name, ImportedUser.Builder user) throws IOException, Refused {
-if (in.peek() == JsonToken.NULL) { in.nextNull(); } else { AttributeFields.set(user, name, in.peek() == JsonToken.BOOLEAN ? String.valueOf(in.nextBoolean()) : text(in, UserField.ATTRIBUTES)); }
-}
+    private static void attribute(JsonReader in, String name, ImportedUser.Builder user)
+            throws IOException, Refused {
+        if (in.peek() == JsonToken.NULL) {
+            in.nextNull();
+        } else {
+            AttributeFields.set(
+                    user,
+                    name,
+                    in.peek() == JsonToken.BOOLEAN
+                            ? String.valueOf(in.nextBoolean())
+                            : text(in, UserField.ATTRIBUTES));
+        }
+    }
 
-private static List<String> texts(JsonReader in, UserField field) throws IOException, Refused {
+    private static List<String> texts(JsonReader in, UserField field) throws IOException, Refused {
         List<String> texts = new ArrayList<>();
         in.beginArray();
         while (in.hasNext()) {

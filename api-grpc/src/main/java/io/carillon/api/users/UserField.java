@@ -16,7 +16,8 @@ enum UserField {
     PASSWORD_HASH("passwordhash", "passwordhashes", "hash"),
     SALT("salt"),
     GROUPS("groups", "group"),
-    ATTRIBUTES("attributes", "attrs", "clientattrs"), DISABLED("disabled"),
+    ATTRIBUTES("attributes", "attrs", "clientattrs"),
+    DISABLED("disabled"),
     ENABLED("enabled", "active"),
     DESCRIPTION("description", "comment");
 
@@ -67,7 +68,8 @@ enum UserField {
                     user.setDisabled(flag(value) == (this == DISABLED));
                 }
             }
-            case ATTRIBUTES -> AttributeFields.setAll(user, value); case DESCRIPTION -> user.setDescription(value);
+            case ATTRIBUTES -> AttributeFields.setAll(user, value);
+            case DESCRIPTION -> user.setDescription(value);
         }
     }
 

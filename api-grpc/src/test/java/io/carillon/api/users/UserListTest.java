@@ -1,6 +1,5 @@
 package io.carillon.api.users;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -11,6 +10,7 @@ import io.carillon.api.Refused;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,18 +168,33 @@ final class UserListTest {
         assertLinesMatch(List.of("1 each element.*", "2 two keys.*"), errors());
     }
 
-@ParameterizedTest
-@ValueSource(strings = {"name,attr_Tenant,attributes.site\nann,acme,a", "name;attributes\nann;\"Tenant=acme; site=a\"", "name,attributes\nann,\"{\"\"Tenant\"\":\"\"acme\"\",\"\"site\"\":\"\"a\"\"}\"", "[{\"name\":\"ann\",\"attributes\":{\"Tenant\":\"acme\"},\"attr.site\":\"a\"}]"})
-void attributesAreReadInEachSpelling(String text) throws Refused {
-List<Map<String, String>> attributes = new ArrayList<>();
-UserList.read(text.getBytes(UTF_8), report, user -> attributes.add(user.getAttributesMap()));
-assertEquals(List.of(Map.of("Tenant", "acme", "site", "a")), attributes);
-assertEquals(List.of(), report.build().getIgnoredFieldsList());
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,attr_Tenant,attributes.site\nann,acme,a",
+                "name;attributes\nann;\"Tenant=acme; site=a\"",
+                "name,attributes\nann,\"{\"\"Tenant\"\":\"\"acme\"\",\"\"site\"\":\"\"a\"\"}\"",
+                "[{\"name\":\"ann\",\"attributes\":{\"Tenant\":\"acme\"},\"attr.site\":\"a\"}]"
+            })
+    void attributesAreReadInEachSpelling(String text) throws Refused {
+        List<Map<String, String>> attributes = new ArrayList<>();
+        UserList.read(
+                text.getBytes(UTF_8), report, user -> attributes.add(user.getAttributesMap()));
+        assertEquals(List.of(Map.of("Tenant", "acme", "site", "a")), attributes);
+        assertEquals(List.of(), report.build().getIgnoredFieldsList());
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"CN=a,O=b,a.pem\n", "\"CN=a,O=b\",\"a.pem\"", "sep=;\r\nUser;Fingerprint\r\nCN=a,O=b;a.pem\r\n;\r\n", "Devices\ncertificate\tsite\tname\na.pem\tnorth\tCN=a,O=b"})
-void bindingsAreReadInTheSameDialects(String text) throws Refused {
-assertEquals(List.of(new BindingList.Row("CN=a,O=b", "a.pem")), BindingList.read(text.getBytes(StandardCharsets.UTF_16)));
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CN=a,O=b,a.pem\n",
+                "\"CN=a,O=b\",\"a.pem\"",
+                "sep=;\r\nUser;Fingerprint\r\nCN=a,O=b;a.pem\r\n;\r\n",
+                "Devices\ncertificate\tsite\tname\na.pem\tnorth\tCN=a,O=b"
+            })
+    void bindingsAreReadInTheSameDialects(String text) throws Refused {
+        assertEquals(
+                List.of(new BindingList.Row("CN=a,O=b", "a.pem")),
+                BindingList.read(text.getBytes(StandardCharsets.UTF_16)));
+    }
 }

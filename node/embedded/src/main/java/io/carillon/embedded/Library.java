@@ -12,15 +12,19 @@ import java.util.regex.Pattern;
  * @param keys those that need it
  */
 record Library(String artifact, String resource, Pattern keys) {
-    private static final String HTTP_SOURCE = "authSources\\..+\\.http\\.\\w+\\.url"; private static final String POSTGRES_SOURCE = "authSources\\..+\\.postgres\\.url"; private static final String STORED_HASHES = "auth\\.passwords\\.file|authSources\\..+\\.postgres\\.loginQuery";
+    private static final String HTTP_SOURCE = "authSources\\..+\\.http\\.\\w+\\.url";
+    private static final String POSTGRES_SOURCE = "authSources\\..+\\.postgres\\.url";
+    private static final String STORED_HASHES =
+            "auth\\.passwords\\.file|authSources\\..+\\.postgres\\.loginQuery";
 
-private static final List<Library> ALL =
+    private static final List<Library> ALL =
             List.of(
                     new Library(
                             "org.bouncycastle:bcpkix-jdk18on",
                             "/org/bouncycastle/openssl/PEMParser.class",
                             Pattern.compile(
-                                    ".*\\.tls\\.privateKey|(auth\\.jwt|issuers\\.[^.]+)\\.keys|" + STORED_HASHES)),
+                                    ".*\\.tls\\.privateKey|(auth\\.jwt|issuers\\.[^.]+)\\.keys|"
+                                            + STORED_HASHES)),
                     new Library(
                             "com.ongres.stringprep:saslprep",
                             "/com/ongres/saslprep/SASLprep.class",
@@ -29,10 +33,20 @@ private static final List<Library> ALL =
                             "com.nimbusds:nimbus-jose-jwt",
                             "/com/nimbusds/jwt/SignedJWT.class",
                             Pattern.compile(
-                                    "(auth\\.jwt|issuers\\.[^.]+)\\.(keys|secretFile|issuer|introspection\\.clientId)|auth\\.http\\.url|" + HTTP_SOURCE)),
-new Library("com.google.code.gson:gson", "/com/google/gson/Strictness.class", Pattern.compile("authSources\\..+\\.http\\.\\w+\\.(url|body)")),
-new Library("org.postgresql:postgresql", "/org/postgresql/Driver.class", Pattern.compile(POSTGRES_SOURCE)),
-new Library("com.zaxxer:HikariCP", "/com/zaxxer/hikari/HikariDataSource.class", Pattern.compile(POSTGRES_SOURCE)));
+                                    "(auth\\.jwt|issuers\\.[^.]+)\\.(keys|secretFile|issuer|introspection\\.clientId)|auth\\.http\\.url|"
+                                            + HTTP_SOURCE)),
+                    new Library(
+                            "com.google.code.gson:gson",
+                            "/com/google/gson/Strictness.class",
+                            Pattern.compile("authSources\\..+\\.http\\.\\w+\\.(url|body)")),
+                    new Library(
+                            "org.postgresql:postgresql",
+                            "/org/postgresql/Driver.class",
+                            Pattern.compile(POSTGRES_SOURCE)),
+                    new Library(
+                            "com.zaxxer:HikariCP",
+                            "/com/zaxxer/hikari/HikariDataSource.class",
+                            Pattern.compile(POSTGRES_SOURCE)));
 
     /** What has to be added for the key; empty if nothing has. */
     static Optional<String> problem(String key) {

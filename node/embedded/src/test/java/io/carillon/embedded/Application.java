@@ -37,7 +37,11 @@ final class Application {
                             "auth.passwords.file",
                             "users",
                             "auth.jwt.secretFile",
-                            "secret", "authSources.a.http.login.url", "https://a.invalid", "authSources.b.postgres.url", "postgresql://b.invalid/b",
+                            "secret",
+                            "authSources.a.http.login.url",
+                            "https://a.invalid",
+                            "authSources.b.postgres.url",
+                            "postgresql://b.invalid/b",
                             "listeners.tls.tls.privateKey",
                             "server.key"));
         } catch (IllegalArgumentException e) {

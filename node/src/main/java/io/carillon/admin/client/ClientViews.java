@@ -1,6 +1,5 @@
 package io.carillon.admin.client;
 
-import java.util.TreeMap;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Connection;
@@ -14,6 +13,7 @@ import io.carillon.record.SessionRow;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionInfo;
+import java.util.TreeMap;
 
 /** A client as the admin API shows it, as far as one part of this node knows it. */
 final class ClientViews {

@@ -132,7 +132,8 @@ public final class Explainer {
                                                                 asked.qos(),
                                                                 false))
                                 .join()
-                        : state.publishing(); publishing = Attributes.explain(publishing, state.identity());
+                        : state.publishing();
+        publishing = Attributes.explain(publishing, state.identity());
         if (publishing.isPending()) {
             steps.stops(
                     AUTHORIZATION,

@@ -40,7 +40,8 @@ public record NodeChecklist(
         List<Finding> found = new ArrayList<>();
         config.listeners().values().forEach(listener -> checkListener(listener, found));
         checkCertificates(found);
-        checkSources(found); checkAbsentGroups(found);
+        checkSources(found);
+        checkAbsentGroups(found);
         checkStorage(found);
         checkRejections(found);
         checkLimits(found);
@@ -99,16 +100,25 @@ public record NodeChecklist(
 
     private boolean sourcesDenyByDefault(ListenerConfig listener) {
         return listener.access().aclFile().or(() -> config.find(AclKeys.FILE)).isEmpty()
-                && !listener.access().ignoreSources() && config.auth().sources().stream()
+                && !listener.access().ignoreSources()
+                && config.auth().sources().stream()
                         .anyMatch(each -> each.authorizes() && !each.ownClientsOnly());
     }
 
     private void checkAbsentGroups(List<Finding> found) {
-if (!policy.groupDenyRules().isEmpty() || aclFiles.stream().anyMatch(AclFile::hasGroupDenyRule)) {
-for (String text : config.absentGroupsWarnings()) { found.add(warning("AbsentGroups", "A group has deny rules, but " + text + ".", "Set the key, and restart the node; see docs/claims.md.")); }
-} }
+        if (!policy.groupDenyRules().isEmpty()
+                || aclFiles.stream().anyMatch(AclFile::hasGroupDenyRule)) {
+            for (String text : config.auth().absentGroupsWarnings()) {
+                found.add(
+                        warning(
+                                "AbsentGroups",
+                                "A group has deny rules, but " + text + ".",
+                                "Set the key, and restart the node; see docs/claims.md."));
+            }
+        }
+    }
 
-private void checkSources(List<Finding> found) {
+    private void checkSources(List<Finding> found) {
         for (SourceConfig source : config.auth().sources()) {
             if (source.isUnprotected()) {
                 found.add(

@@ -9,8 +9,8 @@ import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.undo.ChangeHistory;
 import io.carillon.api.Refused;
 import io.carillon.api.between.CountUserSessions;
-import io.carillon.api.between.PreviewAccess;
 import io.carillon.api.between.FindCertificateConnections;
+import io.carillon.api.between.PreviewAccess;
 import io.carillon.api.between.PurgeUser;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.AccessImpact;
@@ -65,7 +65,9 @@ public record AccessAdmin(
         SessionOwners owners = new SessionOwners(shards);
         UserPurge purge = new UserPurge(nodes, shards, owners);
         handlers.on(CountUserSessions.class, owners::count);
-        handlers.on(PurgeUser.class, purge::handle); CertificateHolders holders = new CertificateHolders(nodes, connections); handlers.on(FindCertificateConnections.class, holders::findHere);
+        handlers.on(PurgeUser.class, purge::handle);
+        CertificateHolders holders = new CertificateHolders(nodes, connections);
+        handlers.on(FindCertificateConnections.class, holders::findHere);
         DryRuns dryRuns = new DryRuns(nodes, shards.count());
         GlobalRows rows = new GlobalRows(history.store(), dryRuns);
         UserChanges users =
@@ -98,7 +100,8 @@ public record AccessAdmin(
                         purge,
                         new UserLogins(nodes, stored.policy()::isRevoked)),
                 new CertificateApi(
-                        history.store(), holders,
+                        history.store(),
+                        holders,
                         InstantSource.system(),
                         config.listeners().values().stream()
                                 .anyMatch(ListenerConfig::checksFingerprints)),

@@ -187,7 +187,12 @@ public record AclAnswers(
                 null,
                 InetSocketAddress.createUnresolved("unknown", 0),
                 asked.getListener(),
-                new Grant(Set.copyOf(asked.getGroupsList()), null, null, null, asked.getAttributesMap()),
+                new Grant(
+                        Set.copyOf(asked.getGroupsList()),
+                        null,
+                        null,
+                        null,
+                        asked.getAttributesMap()),
                 asked.getUser().isEmpty() ? Proof.ANONYMOUS : Proof.LASTING);
     }
 }

@@ -51,10 +51,16 @@ final class CertificateApi extends CertificateServiceImplBase {
     private static final int RANDOM_SERIAL_BITS = 48;
 
     private final MetadataStore store;
-    private final CertificateHolders holders; private final InstantSource clock;
+    private final CertificateHolders holders;
+    private final InstantSource clock;
     private final boolean checksFingerprints;
 
-    CertificateApi(MetadataStore store, CertificateHolders holders, InstantSource clock, boolean checksFingerprints) { this.holders = holders;
+    CertificateApi(
+            MetadataStore store,
+            CertificateHolders holders,
+            InstantSource clock,
+            boolean checksFingerprints) {
+        this.holders = holders;
         this.store = store;
         this.clock = clock;
         this.checksFingerprints = checksFingerprints;
@@ -124,7 +130,8 @@ final class CertificateApi extends CertificateServiceImplBase {
                                         .setRevokedBy(Reply.caller().name()));
         if (!request.getReason().isEmpty()) {
             row.setReason(request.getReason());
-        } CertificateChange closed = holders.find(row.getId()); // afterwards, they are gone
+        }
+        CertificateChange closed = holders.find(row.getId()); // afterwards, they are gone
 
         CertificateChange.Builder done =
                 commit(

@@ -143,12 +143,16 @@ final class UserImport {
         StoredUser old = before.row();
         UserSnapshot user =
                 before.with(
-                        old.withAttributes(Attributes.merge(line.getAttributesMap(), old.attributes())).withProfile(
-                                line.getReplaceGroups() || line.getGroupsCount() > 0
-                                        ? line.getGroupsList()
-                                        : old.groups(),
-                                line.hasDisabled() ? line.getDisabled() : old.disabled(),
-                                line.hasDescription() ? line.getDescription() : old.description()));
+                        old.withAttributes(
+                                        Attributes.merge(line.getAttributesMap(), old.attributes()))
+                                .withProfile(
+                                        line.getReplaceGroups() || line.getGroupsCount() > 0
+                                                ? line.getGroupsList()
+                                                : old.groups(),
+                                        line.hasDisabled() ? line.getDisabled() : old.disabled(),
+                                        line.hasDescription()
+                                                ? line.getDescription()
+                                                : old.description()));
         UserChecks.user(user.row());
         users.requireReadable(line.getPasswordHashesList());
         if (Placeholders.isPlaceholder(line.getPassword())) {

@@ -1,6 +1,5 @@
 package io.carillon.admin.user;
 
-import io.carillon.auth.password.Pbkdf2Hash;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.util.Timestamps;
@@ -12,6 +11,7 @@ import io.carillon.auth.acl.RuleSpec;
 import io.carillon.auth.password.NewPassword;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.password.Pbkdf2Hash;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.FileEdit;
 import io.carillon.auth.stored.PasswordFileEdits;
@@ -152,7 +152,11 @@ record UserRepository(
     }
 
     /** Fails for hashes that another node might not understand. */
-    void requireReadable(List<String> hashes) throws Refused { if (hashes.stream().anyMatch(hash -> hash.startsWith(Pbkdf2Hash.PHC_PREFIX))) { MetadataCalls.require(store.features(), Capability.PHC_PBKDF2_HASHES, "a $pbkdf2- hash"); }
+    void requireReadable(List<String> hashes) throws Refused {
+        if (hashes.stream().anyMatch(hash -> hash.startsWith(Pbkdf2Hash.PHC_PREFIX))) {
+            MetadataCalls.require(
+                    store.features(), Capability.PHC_PBKDF2_HASHES, "a $pbkdf2- hash");
+        }
         if (hashes.stream().anyMatch(hash -> hash.contains("$either$"))) {
             MetadataCalls.require(
                     store.features(),

@@ -1,10 +1,10 @@
 package io.carillon.auth.acl;
 
-import io.carillon.auth.Grant;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Operation;
 import io.carillon.loop.AnyThread;
@@ -121,9 +121,11 @@ public final class AclFile implements Authorizer {
         return rules.groupNames().distinct().toList();
     }
 
-    public boolean hasGroupDenyRule() { return policy().restricts(Grant.UNKNOWN_GROUP); }
+    public boolean hasGroupDenyRule() {
+        return policy().restricts(Grant.UNKNOWN_GROUP);
+    }
 
-public Path path() {
+    public Path path() {
         return path;
     }
 

@@ -6,7 +6,6 @@ import io.carillon.config.auth.HashLayout;
 import io.carillon.loop.AnyThread;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +17,6 @@ public final class ForeignHashes {
     private static final Pattern PBKDF2 =
             Pattern.compile("(?:PBKDF2\\$|pbkdf2_)sha(1|256|512)\\$(\\d+)\\$([^$]+)\\$([\\w+/=]+)");
 
-    
     private static final int HASH_BYTES_MIN = 16;
 
     private ForeignHashes() {}
@@ -37,7 +35,8 @@ public final class ForeignHashes {
                     MessageDigest.isEqual(
                             decode(hash), Digests.digest(digest, salted(layout, salt, password)));
             case PBKDF2_SHA1, PBKDF2_SHA256, PBKDF2_SHA512 ->
-                    new Pbkdf2Hash(digest, layout.iterations(), salt, decode(hash)).matches(password);
+                    new Pbkdf2Hash(digest, layout.iterations(), salt, decode(hash))
+                            .matches(password);
         };
     }
 
@@ -45,7 +44,11 @@ public final class ForeignHashes {
             throws PasswordFileException {
         Matcher parts = PBKDF2.matcher(hash);
         if (parts.matches()) {
-            return Pbkdf2Hash.of(parts, hash.startsWith("PBKDF2") && layout.base64Salt()).matches(password); } if (hash.startsWith(Pbkdf2Hash.PHC_PREFIX)) { return Pbkdf2Hash.parsePhc(hash, layout.base64Salt()).matches(password);
+            return Pbkdf2Hash.of(parts, hash.startsWith("PBKDF2") && layout.base64Salt())
+                    .matches(password);
+        }
+        if (hash.startsWith(Pbkdf2Hash.PHC_PREFIX)) {
+            return Pbkdf2Hash.parsePhc(hash, layout.base64Salt()).matches(password);
         }
         if (!hash.contains("$")) {
             throw new PasswordFileException(
@@ -53,8 +56,6 @@ public final class ForeignHashes {
         }
         return PasswordHash.parse(hash).matches(password);
     }
-
-    
 
     private static byte[] salted(HashLayout layout, byte[] salt, byte[] password) {
 

@@ -24,7 +24,9 @@ public sealed interface PasswordHash
         } else if (text.startsWith("$2")) {
             return BcryptHash.parse(text);
         } else if (text.startsWith(Pbkdf2Hash.PREFIX)) {
-            return Pbkdf2Hash.parse(text); } else if (text.startsWith(Pbkdf2Hash.PHC_PREFIX)) { return Pbkdf2Hash.parsePhc(text, true);
+            return Pbkdf2Hash.parse(text);
+        } else if (text.startsWith(Pbkdf2Hash.PHC_PREFIX)) {
+            return Pbkdf2Hash.parsePhc(text, true);
         } else if (text.startsWith(SaltedHash.PREFIX)) {
             return SaltedHash.parse(text);
         } else if (text.startsWith(DigestHash.PREFIX)) {

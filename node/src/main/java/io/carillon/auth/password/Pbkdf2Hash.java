@@ -1,46 +1,68 @@
 package io.carillon.auth.password;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.loop.AnyThread;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.regex.Matcher;
-import java.security.MessageDigest;
 import java.util.regex.Pattern;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** PBKDF2, as {@code mosquitto_passwd} writes it since 2.0, or as a PHC string. */
 @AnyThread
-public record Pbkdf2Hash(String digest, int iterations, byte[] salt, byte[] hash) implements PasswordHash {
-static final String PREFIX = "$7$";
-public static final String PHC_PREFIX = "$pbkdf2-";
+public record Pbkdf2Hash(String digest, int iterations, byte[] salt, byte[] hash)
+        implements PasswordHash {
+    static final String PREFIX = "$7$";
+    public static final String PHC_PREFIX = "$pbkdf2-";
 
-/** About two seconds. */
-private static final int ITERATIONS_MAX = 2_000_000;
+    /** About two seconds. */
+    private static final int ITERATIONS_MAX = 2_000_000;
 
-private static final int HASH_BYTES = 64;
-private static final Pattern FORM = Pattern.compile("\\$7\\$(\\d+)\\$([\\w+/=]+)\\$([\\w+/=]+)");
-private static final Pattern PHC = Pattern.compile("\\$pbkdf2-sha(256|512)\\$(?:l=\\d+,)?i=(\\d+)(?:,l=\\d+)?\\$([^$]+)\\$([\\w+/=]+)");
+    private static final int HASH_BYTES = 64;
+    private static final Pattern FORM =
+            Pattern.compile("\\$7\\$(\\d+)\\$([\\w+/=]+)\\$([\\w+/=]+)");
+    private static final Pattern PHC =
+            Pattern.compile(
+                    "\\$pbkdf2-sha(256|512)\\$(?:l=\\d+,)?i=(\\d+)(?:,l=\\d+)?\\$([^$]+)\\$([\\w+/=]+)");
 
-static Pbkdf2Hash parse(String text) throws PasswordFileException {
-Matcher parts = Fields.match(FORM, text, "$7$ITERATIONS$SALT$HASH");
-return new Pbkdf2Hash("SHA-512", iterations(parts.group(1)), Fields.bytes(parts.group(2), 8, 64), Fields.bytes(parts.group(3), HASH_BYTES, HASH_BYTES));
-}
+    static Pbkdf2Hash parse(String text) throws PasswordFileException {
+        Matcher parts = Fields.match(FORM, text, "$7$ITERATIONS$SALT$HASH");
+        return new Pbkdf2Hash(
+                "SHA-512",
+                iterations(parts.group(1)),
+                Fields.bytes(parts.group(2), 8, 64),
+                Fields.bytes(parts.group(3), HASH_BYTES, HASH_BYTES));
+    }
 
-static Pbkdf2Hash parsePhc(String text, boolean base64Salt) throws PasswordFileException {
-return of(Fields.match(PHC, text, "$pbkdf2-sha512$i=ITERATIONS$SALT$HASH"), base64Salt);
-}
+    static Pbkdf2Hash parsePhc(String text, boolean base64Salt) throws PasswordFileException {
+        return of(Fields.match(PHC, text, "$pbkdf2-sha512$i=ITERATIONS$SALT$HASH"), base64Salt);
+    }
 
-/** From the groups for the number of the SHA, the iterations, the salt and the hash. */
-static Pbkdf2Hash of(Matcher parts, boolean base64Salt) throws PasswordFileException {
-return new Pbkdf2Hash("SHA-" + parts.group(1), iterations(parts.group(2)), base64Salt ? Fields.bytes(parts.group(3), 1, 1_024) : parts.group(3).getBytes(UTF_8), Fields.bytes(parts.group(4), 16, 1_024));
-}
+    /** From the groups for the number of the SHA, the iterations, the salt and the hash. */
+    static Pbkdf2Hash of(Matcher parts, boolean base64Salt) throws PasswordFileException {
+        return new Pbkdf2Hash(
+                "SHA-" + parts.group(1),
+                iterations(parts.group(2)),
+                base64Salt
+                        ? Fields.bytes(parts.group(3), 1, 1_024)
+                        : parts.group(3).getBytes(UTF_8),
+                Fields.bytes(parts.group(4), 16, 1_024));
+    }
 
-private static int iterations(String text) throws PasswordFileException { return Fields.cost("the number of iterations", text, 1, ITERATIONS_MAX); }
+    private static int iterations(String text) throws PasswordFileException {
+        return Fields.cost("the number of iterations", text, 1, ITERATIONS_MAX);
+    }
 
-@Override public String kind() { return digest.replace("SHA-", "pbkdf2-sha"); }
+    @Override
+    public String kind() {
+        return digest.replace("SHA-", "pbkdf2-sha");
+    }
 
-/** The blocks of a longer key are independent, so the first proves the password. */
-@Override public boolean matches(byte[] password) {
-byte[] block = Digests.pbkdf2(digest, password, salt, iterations);
-int length = Math.min(block.length, hash.length);
-return MessageDigest.isEqual(Arrays.copyOf(block, length), Arrays.copyOf(hash, length));
-}
+    /** The blocks of a longer key are independent, so the first proves the password. */
+    @Override
+    public boolean matches(byte[] password) {
+        byte[] block = Digests.pbkdf2(digest, password, salt, iterations);
+        int length = Math.min(block.length, hash.length);
+        return MessageDigest.isEqual(Arrays.copyOf(block, length), Arrays.copyOf(hash, length));
+    }
 }

@@ -61,10 +61,16 @@ public final class StoredCertificates {
             return false;
         }
         Map<String, MetadataRow> revoked = store.local(AccessTables.REVOKED_CERTIFICATES);
-        return revocationIds(certificate).stream().anyMatch(revoked::containsKey); }
+        return revocationIds(certificate).stream().anyMatch(revoked::containsKey);
+    }
 
-/** The revocations that would apply to a certificate. */
-public static List<String> revocationIds(X509Certificate certificate) { return List.of(CertificateIds.ofContent(certificate), CertificateIds.ofKey(certificate), CertificateIds.ofSerial(certificate.getSerialNumber())); }
+    /** The revocations that would apply to a certificate. */
+    public static List<String> revocationIds(X509Certificate certificate) {
+        return List.of(
+                CertificateIds.ofContent(certificate),
+                CertificateIds.ofKey(certificate),
+                CertificateIds.ofSerial(certificate.getSerialNumber()));
+    }
 
     /** Applies whichever method has accepted the client. */
     @Nullable String whyDenied(Identity identity) {

@@ -98,4 +98,21 @@ public record AuthConfig(
     private boolean hasLoginService() {
         return webhook.isPresent() || sources.stream().anyMatch(SourceConfig::authenticates);
     }
+
+    /**
+     * For issuers whose {@code absentGroups} was left at its default. They matter only if a group
+     * has a deny rule.
+     */
+    public List<String> absentGroupsWarnings() {
+        return issuers.stream()
+                .filter(
+                        jwt ->
+                                jwt.claims().groups().isPresent()
+                                        && !jwt.claims().absentGroupsGiven())
+                .map(jwt -> jwt.key("absentGroups"))
+                .map(
+                        "a token without its groups claim gets the deny rules of every group, and MQTT 3.1.1 acknowledges denied messages: set %s to none if your provider omits an empty list, or to unknown to accept that"
+                                ::formatted)
+                .toList();
+    }
 }

@@ -49,12 +49,13 @@ public record HttpSourceConfig(
             ClientTemplate url,
             Map<String, ClientTemplate> headers,
             Optional<ClientTemplate> body) {
-        Stream<ClientTemplate> templates() { return Stream.of(Stream.of(url), headers.values().stream(), body.stream()).flatMap(each -> each); }
+        Stream<ClientTemplate> templates() {
+            return Stream.of(Stream.of(url), headers.values().stream(), body.stream())
+                    .flatMap(each -> each);
+        }
 
-List<String> fields() { return templates()
-                    .flatMap(each -> each.fields().stream())
-                    .distinct()
-                    .toList();
+        List<String> fields() {
+            return templates().flatMap(each -> each.fields().stream()).distinct().toList();
         }
 
         public String host() {

@@ -123,6 +123,7 @@ public record JwtConfig(
             Optional<String> groups,
             Optional<NameSeparator> groupsSeparator,
             AbsentGroups absentGroups,
+            boolean absentGroupsGiven,
             Optional<String> publish,
             Optional<String> subscribe,
             Map<String, String> attributes) {}

@@ -264,6 +264,7 @@ public final class JwtKeys {
                                 values.find(GROUPS_CLAIM),
                                 values.find(GROUPS_SEPARATOR),
                                 values.get(ABSENT_GROUPS),
+                                values.isGiven(ABSENT_GROUPS.path()),
                                 values.find(PUBLISH_CLAIM),
                                 values.find(SUBSCRIBE_CLAIM),
                                 values.find(ATTRIBUTES).orElse(Map.of())),

@@ -241,6 +241,7 @@ public record OidcConfig(
                         Optional.empty(),
                         Optional.empty(),
                         JwtConfig.AbsentGroups.NONE,
+                        true,
                         Optional.empty(),
                         Optional.empty(),
                         Map.of()),

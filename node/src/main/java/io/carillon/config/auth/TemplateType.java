@@ -44,7 +44,14 @@ record TemplateType(Place place, ClientTemplate.Purpose purpose)
                     case SQL -> SqlText.problem(template);
                 };
         if (problem != null) {
-            Matcher foreign = ForeignPlaceholders.IN_REQUEST.matcher(template.render(_ -> "x")); throw new InvalidValue(place != Place.SQL && foreign.find() ? problem + "; " + foreign.group() + " is not expanded, so write a placeholder such as ${username}" : problem);
+            Matcher foreign = ForeignPlaceholders.IN_REQUEST.matcher(template.render(_ -> "x"));
+            throw new InvalidValue(
+                    place != Place.SQL && foreign.find()
+                            ? problem
+                                    + "; "
+                                    + foreign.group()
+                                    + " is not expanded, so write a placeholder such as ${username}"
+                            : problem);
         }
         return template;
     }

@@ -1,11 +1,9 @@
 package io.carillon.net.connect;
 
 import io.carillon.text.ShellWord;
-import java.util.regex.Pattern;
 
 /** The command line by which an operator gives a session to another user, ready for a shell. */
 final class GiveCommand {
-    
 
     private GiveCommand() {}
 
@@ -17,6 +15,4 @@ final class GiveCommand {
                 + " "
                 + ShellWord.of(userName);
     }
-
-    
 }

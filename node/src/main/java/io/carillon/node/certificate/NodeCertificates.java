@@ -1,7 +1,5 @@
 package io.carillon.node.certificate;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.Listeners.Reloaded;
@@ -19,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 @AnyThread
 public final class NodeCertificates implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
-    private static final long POLL_MILLIS = 1_000; private static final long EXPIRY_CHECK_SECONDS = 10;
+    private static final long POLL_MILLIS = 1_000;
+    private static final long EXPIRY_CHECK_SECONDS = 10;
 
     /** Reads the files of one endpoint and puts them to use, or fails and changes nothing. */
     @FunctionalInterface
@@ -39,12 +40,27 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
     private final ScheduledExecutorService timer;
     private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
     private final Map<String, FileWatch> watches = new ConcurrentHashMap<>();
-    private final ExpiryWarnings expiryWarnings = new ExpiryWarnings(); private final Future<?> expiryCheck; private volatile @Nullable Listeners listeners;
+    private final ExpiryWarnings expiryWarnings = new ExpiryWarnings();
+    private final Future<?> expiryCheck;
+    private volatile @Nullable Listeners listeners;
 
     public NodeCertificates(ScheduledExecutorService timer) {
-        this.timer = timer; expiryCheck = timer.scheduleWithFixedDelay(this::logExpiries, EXPIRY_CHECK_SECONDS, EXPIRY_CHECK_SECONDS, TimeUnit.SECONDS); }
+        this.timer = timer;
+        expiryCheck =
+                timer.scheduleWithFixedDelay(
+                        this::logExpiries,
+                        EXPIRY_CHECK_SECONDS,
+                        EXPIRY_CHECK_SECONDS,
+                        TimeUnit.SECONDS);
+    }
 
-private void logExpiries() { loaded().forEach((name, loaded) -> expiryWarnings.due(name, loaded.chain(), Instant.now()).forEach(warning -> LOG.warn("{}", warning))); }
+    private void logExpiries() {
+        loaded().forEach(
+                        (name, loaded) ->
+                                expiryWarnings
+                                        .due(name, loaded.chain(), Instant.now())
+                                        .forEach(warning -> LOG.warn("{}", warning)));
+    }
 
     /**
      * Loads the files now and whenever they change.
@@ -114,7 +130,8 @@ private void logExpiries() { loaded().forEach((name, loaded) -> expiryWarnings.d
     }
 
     @Override
-    public void close() { expiryCheck.cancel(false);
+    public void close() {
+        expiryCheck.cancel(false);
         watches.values().forEach(FileWatch::close);
     }
 

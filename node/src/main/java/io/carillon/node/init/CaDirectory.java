@@ -1,7 +1,5 @@
 package io.carillon.node.init;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import io.carillon.config.schema.Types;
 import io.carillon.pem.CertificateAuthority;
 import io.carillon.pem.CertificateFile;
@@ -15,9 +13,11 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,12 +91,20 @@ record CaDirectory(Path root) {
     }
 
     /** The copies that {@link #archive} has made, by device. */
-Map<String, List<Path>> archivedDevices() throws IOException {
-Path previous = devices().resolve("previous");
-return Files.exists(previous) ? namesIn(previous, PEM).stream().collect(Collectors.groupingBy(name -> name.replaceFirst("\\.\\p{XDigit}+$", ""), Collectors.mapping(name -> previous.resolve(name + PEM), Collectors.toList()))) : Map.of();
-}
+    Map<String, List<Path>> archivedDevices() throws IOException {
+        Path previous = devices().resolve("previous");
+        return Files.exists(previous)
+                ? namesIn(previous, PEM).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        name -> name.replaceFirst("\\.\\p{XDigit}+$", ""),
+                                        Collectors.mapping(
+                                                name -> previous.resolve(name + PEM),
+                                                Collectors.toList())))
+                : Map.of();
+    }
 
-/**
+    /**
      * Atomically, because a node may be reloading it. An existing file keeps its owner and
      * permissions.
      */

@@ -1,10 +1,9 @@
 package io.carillon.node.init;
 
-import java.util.HashSet;
-import io.carillon.text.ShellWord;
 import io.carillon.pem.CertificateAuthority;
 import io.carillon.pem.PemFile;
 import io.carillon.pem.SigningRequest;
+import io.carillon.text.ShellWord;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,20 +57,42 @@ record CertificateIssuer(CaDirectory files, CertificateAuthority ca, int days, P
                                         : requests));
             }
         }
-        for (String name : names) { if (Files.exists(files.certificate(name))) { var _ = CaDirectory.archive(files.certificate(name)); } }
-Map<String, List<Path>> archive = files.archivedDevices(); for (String name : names) { Path file = files.certificate(name);
+        for (String name : names) {
+            if (Files.exists(files.certificate(name))) {
+                var _ = CaDirectory.archive(files.certificate(name));
+            }
+        }
+        Map<String, List<Path>> archive = files.archivedDevices();
+        for (String name : names) {
+            Path file = files.certificate(name);
             PublicKey key = requested.get(name);
-            save("Issued", file, ca.issueDevice(name, key == null ? generateKey(name) : key, days)); if (replace) { printRevocations(file, archive.getOrDefault(name, List.of())); } } }
+            save("Issued", file, ca.issueDevice(name, key == null ? generateKey(name) : key, days));
+            if (replace) {
+                printRevocations(file, archive.getOrDefault(name, List.of()));
+            }
+        }
+    }
 
-/** The old device may still use any earlier renewal, so its key is revoked, unless the new certificate has that key too. */
-private void printRevocations(Path file, List<Path> previous) throws IOException {
-PublicKey current = CaDirectory.read(file).getPublicKey();
-Set<PublicKey> listed = new HashSet<>();
-for (Path each : previous) {
-PublicKey key = CaDirectory.read(each).getPublicKey();
-if (key.equals(current)) { out.println("The key is unchanged, so a stolen device could use the new certificate too. To revoke only an earlier one, run: carillonctl cert revoke " + ShellWord.of(each.toString())); }
-else if (listed.add(key)) { out.println("A previous key stays valid until you run: carillonctl cert revoke --key " + ShellWord.of(each.toString())); }
-} }
+    /**
+     * The old device may still use any earlier renewal, so its key is revoked, unless the new
+     * certificate has that key too.
+     */
+    private void printRevocations(Path file, List<Path> previous) throws IOException {
+        PublicKey current = CaDirectory.read(file).getPublicKey();
+        Set<PublicKey> listed = new HashSet<>();
+        for (Path each : previous) {
+            PublicKey key = CaDirectory.read(each).getPublicKey();
+            if (key.equals(current)) {
+                out.println(
+                        "The key is unchanged, so a stolen device could use the new certificate too. To revoke only an earlier one, run: carillonctl cert revoke "
+                                + ShellWord.of(each.toString()));
+            } else if (listed.add(key)) {
+                out.println(
+                        "A previous key stays valid until you run: carillonctl cert revoke --key "
+                                + ShellWord.of(each.toString()));
+            }
+        }
+    }
 
     private Path key(String name) {
         return files.devices().resolve(name + ".key");

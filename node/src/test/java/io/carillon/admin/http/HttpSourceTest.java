@@ -95,7 +95,10 @@ final class HttpSourceTest extends AccessFixture {
             command("updated|added", "user add ann --no-password --attribute tenant=other");
             await().until(() -> ann.publishes("t/other/1"));
             assertFalse(ann.publishes("t/acme/1"));
-            command("tenant: other", "export"); command("tenant=other", "user show ann"); command("tenant=other", "acl check -u ann publish t/other/1"); command("yes", "acl check -u eve --attribute tenant=x publish t/x/1");
+            command("tenant: other", "export");
+            command("tenant=other", "user show ann");
+            command("tenant=other", "acl check -u ann publish t/other/1");
+            command("yes", "acl check -u eve --attribute tenant=x publish t/x/1");
         }
         service = _ -> "200 {'result':'allow','expire_at':1}";
         assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("late", "pw"));

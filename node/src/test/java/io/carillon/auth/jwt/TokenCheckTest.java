@@ -94,6 +94,7 @@ final class TokenCheckTest {
                                                 Optional.of("realm.roles"),
                                                 Optional.empty(),
                                                 JwtConfig.AbsentGroups.NONE,
+                                                true,
                                                 Optional.of("https://example.org/publish"),
                                                 Optional.empty(),
                                                 Map.of()),

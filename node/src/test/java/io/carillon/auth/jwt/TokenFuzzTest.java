@@ -59,6 +59,7 @@ class TokenFuzzTest {
                                                             Optional.of("a.groups"),
                                                             Optional.empty(),
                                                             JwtConfig.AbsentGroups.NONE,
+                                                            true,
                                                             Optional.of("publish"),
                                                             Optional.of("subscribe"),
                                                             Map.of()),

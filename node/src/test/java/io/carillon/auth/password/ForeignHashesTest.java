@@ -13,7 +13,7 @@ final class ForeignHashesTest {
     @ParameterizedTest
     @CsvSource({
         "PLAIN, NONE, pw",
-"AUTO, NONE, '$pbkdf2-sha512$i=2,l=32$c2FsdA$iBbMOq9xNzY5w0FQSbK2Vy+NK62NdkH/ZAKTnfUNtHo'",
+        "AUTO, NONE, '$pbkdf2-sha512$i=2,l=32$c2FsdA$iBbMOq9xNzY5w0FQSbK2Vy+NK62NdkH/ZAKTnfUNtHo'",
         "MD5, PREFIX, 963E2232FA95666443F1EE9FFCDCEDA0",
         "SHA1, NONE, GpHWL3ymc5liWkNopqtdSjuqYHM=",
         "SHA256, SUFFIX, fe5002e3a1ba48a982f7c31fec72065d1b451547ce2290a766ba477bfec32182",

@@ -1,8 +1,8 @@
 package io.carillon.node.init;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,7 +88,12 @@ final class CaCommandTest {
         assertEquals(List.of("1.3.6.1.5.5.7.3.2"), verified("devices/a").getExtendedKeyUsage());
         assertEquals(
                 before, verified("devices/previous/a." + before.getSerialNumber().toString(16)));
-        assertEquals(1, run(0, "cert revoke --key ", "issue a --replace").lines().filter(line -> line.contains("revoke")).count());
+        assertEquals(
+                1,
+                run(0, "cert revoke --key ", "issue a --replace")
+                        .lines()
+                        .filter(line -> line.contains("revoke"))
+                        .count());
         assertNotEquals(before.getPublicKey(), verified("devices/a").getPublicKey());
     }
 
@@ -113,7 +118,8 @@ final class CaCommandTest {
         request(keys.getPublic(), CertificateAuthority.newKeys().getPrivate());
         run(1, "signature is wrong", "issue a --csr DIR/a.csr");
         request(keys.getPublic(), keys.getPrivate());
-        run(0, "Issued", "issue --csr DIR"); assertFalse(run(0, "The key is unchanged", "issue --csr DIR --replace").contains("--key"));
+        run(0, "Issued", "issue --csr DIR");
+        assertFalse(run(0, "The key is unchanged", "issue --csr DIR --replace").contains("--key"));
         assertEquals(keys.getPublic(), verified("devices/a").getPublicKey());
         assertEquals("CN=a", verified("devices/a").getSubjectX500Principal().getName());
     }

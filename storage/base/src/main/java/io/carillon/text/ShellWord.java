@@ -1,11 +1,14 @@
 package io.carillon.text;
 
 import java.util.regex.Pattern;
+
 /** Quotes an argument of a command that an operator will paste into a shell. */
 public final class ShellWord {
-private static final Pattern PLAIN = Pattern.compile("[\\w.:/@%+=][\\w.:/@%+=-]*");
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:/@%+=][\\w.:/@%+=-]*");
 
-private ShellWord() {}
+    private ShellWord() {}
 
-public static String of(String text) { return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'"; }
+    public static String of(String text) {
+        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
 }

@@ -1,7 +1,5 @@
 package io.carillon.api.cli;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
@@ -15,6 +13,8 @@ import io.carillon.api.v1.ReloadAclRequest;
 import io.carillon.api.v1.ReloadAclResponse;
 import io.carillon.api.v1.ReloadedAcl;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -84,7 +84,13 @@ final class AclCommand {
                             names = {"-g", "--group"},
                             paramLabel = "GROUP",
                             description = "A group from the client's token; may be repeated.")
-                    List<String> groups, @Option(names = "--attribute", paramLabel = "NAME=VALUE", description = "An attribute from the client's credentials; may be repeated.") @Nullable Map<String, String> attributes,
+                    List<String> groups,
+            @Option(
+                            names = "--attribute",
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "An attribute from the client's credentials; may be repeated.")
+                    @Nullable Map<String, String> attributes,
             @Option(
                             names = {"-q", "--qos"},
                             paramLabel = "QOS",
@@ -122,7 +128,10 @@ final class AclCommand {
                         .setTopic(topic);
         if (groups != null) {
             request.addAllGroups(groups);
-        } if (attributes != null) { request.putAllAttributes(attributes); }
+        }
+        if (attributes != null) {
+            request.putAllAttributes(attributes);
+        }
         CheckAclResponse answer = stub().checkAcl(request.build());
         Table table = new Table("NODE", "ALLOWED", "!BY");
         boolean allowed = true;

@@ -1,14 +1,13 @@
 package io.carillon.api.cli;
 
-import io.carillon.api.users.BindingList;
-import java.nio.file.Files;
+import io.carillon.api.Refused;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
+import io.carillon.api.users.BindingList;
 import io.carillon.api.v1.BindCertificatesRequest;
 import io.carillon.api.v1.CertificateBinding;
-import io.carillon.api.Refused;
 import io.carillon.api.v1.CertificateChange;
 import io.carillon.api.v1.CertificateConnections;
 import io.carillon.api.v1.CertificateServiceGrpc;
@@ -24,8 +23,8 @@ import io.carillon.pem.CertificateFile;
 import io.carillon.pem.CertificateIds;
 import io.carillon.pem.PemException;
 import io.carillon.pem.PemFile;
-import io.carillon.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -100,13 +99,28 @@ final class ClientCertCommands {
                                     file == null
                                             ? revoked.getSerial()
                                             : "of " + revoked.getSubject(),
-                                    change.hasClosed() ? " " + describe(change.getClosed()) : "", revoked.getId())); }
+                                    change.hasClosed() ? " " + describe(change.getClosed()) : "",
+                                    revoked.getId()));
+        }
 
-private String describe(CertificateConnections closed) {
-int count = closed.getCount();
-String result = count == 0 ? "Closed 0 connections." : "Closed %d %s: %s%s.".formatted(count, count == 1 ? "connection" : "connections", String.join(", ", closed.getClientIdsList()), count > closed.getClientIdsCount() ? " and others" : "");
-return key ? result : result + " Other certificates with its key stay valid; FILE --key revokes them too.";
-}
+        private String describe(CertificateConnections closed) {
+            int count = closed.getCount();
+            String result =
+                    count == 0
+                            ? "Closed 0 connections."
+                            : "Closed %d %s: %s%s."
+                                    .formatted(
+                                            count,
+                                            count == 1 ? "connection" : "connections",
+                                            String.join(", ", closed.getClientIdsList()),
+                                            count > closed.getClientIdsCount()
+                                                    ? " and others"
+                                                    : "");
+            return key
+                    ? result
+                    : result
+                            + " Other certificates with its key stay valid; FILE --key revokes them too.";
+        }
     }
 
     @Command(name = "reinstate", description = "Lifts the revocation of a client certificate.")
@@ -173,7 +187,8 @@ return key ? result : result + " Other certificates with its key stay valid; FIL
         @Option(
                 names = "--from",
                 paramLabel = "FILE",
-                description = "Instead: a CSV file of USER,CERTIFICATE, with or without a header row. Safe to repeat.")
+                description =
+                        "Instead: a CSV file of USER,CERTIFICATE, with or without a header row. Safe to repeat.")
         @Nullable Path file;
 
         @Override
@@ -205,8 +220,13 @@ return key ? result : result + " Other certificates with its key stay valid; FIL
 
         private static List<CertificateBinding> read(Path file) {
             try {
-                return BindingList.read(Files.readAllBytes(file)).stream().map(row -> binding(row.user(), row.certificate())).toList();
-} catch (IOException | Refused | IllegalArgumentException e) { throw new Problem("cannot read " + file + ": " + e.getMessage()); } }
+                return BindingList.read(Files.readAllBytes(file)).stream()
+                        .map(row -> binding(row.user(), row.certificate()))
+                        .toList();
+            } catch (IOException | Refused | IllegalArgumentException e) {
+                throw new Problem("cannot read " + file + ": " + e.getMessage());
+            }
+        }
 
         private static CertificateBinding binding(String user, String certificate) {
             return CertificateBinding.newBuilder()

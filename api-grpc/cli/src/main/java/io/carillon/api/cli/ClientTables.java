@@ -134,7 +134,8 @@ final class ClientTables {
                                 : "none")
                 .add("Receive maximum", connection.getReceiveMaximum())
                 .add("TLS", connection.getTls())
-                .add("Certificate", connection.getCertificate()).add("Attributes", Texts.pairs(connection.getAttributesMap()))
+                .add("Certificate", connection.getCertificate())
+                .add("Attributes", Texts.pairs(connection.getAttributesMap()))
                 .add("Received", traffic(connection.getMessagesIn(), connection.getBytesIn()))
                 .add("Sent", traffic(connection.getMessagesOut(), connection.getBytesOut()));
         if (connection.getPausedCount() > 0) {

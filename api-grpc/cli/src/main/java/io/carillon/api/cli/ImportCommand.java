@@ -85,13 +85,22 @@ final class ImportCommand {
                 steps);
     }
 
-    @Command(description = "Imports the output of 'emqx ctl data export', or the configuration of EMQX 5.")
+    @Command(
+            description =
+                    "Imports the output of 'emqx ctl data export', or the configuration of EMQX 5.")
     void emqx(
             @Parameters(
                             paramLabel = "FILE",
                             description =
                                     "The .tar.gz, emqx.conf, environment file or Compose file of EMQX 5, or the .json of 4.3 and 4.4.")
-                    Path file, @Option(names = "--with", paramLabel = "FILE", description = "An emqx.conf, environment file or Compose file that overrides it; may be repeated.") @Nullable List<Path> overrides, @Mixin Steps steps) {
+                    Path file,
+            @Option(
+                            names = "--with",
+                            paramLabel = "FILE",
+                            description =
+                                    "An emqx.conf, environment file or Compose file that overrides it; may be repeated.")
+                    @Nullable List<Path> overrides,
+            @Mixin Steps steps) {
         run(EmqxImport.read(file, overrides == null ? List.of() : overrides, steps.ignored), steps);
     }
 

@@ -1,9 +1,9 @@
 package io.carillon.api.cli;
 
-import io.carillon.api.cli.output.Texts;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
+import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.ChangedNode;
@@ -80,14 +80,22 @@ final class UserCommand {
                 ctl,
                 () -> {
                     ListUsersResponse found = listing.read(ctl, request.build(), stub()::listUsers);
-                    Table table = new Table("!USER", "PASSWORD", "GROUPS", "STATE", "MISSING AT", "ATTRIBUTES");
+                    Table table =
+                            new Table(
+                                    "!USER",
+                                    "PASSWORD",
+                                    "GROUPS",
+                                    "STATE",
+                                    "MISSING AT",
+                                    "ATTRIBUTES");
                     for (User user : found.getUsersList()) {
                         table.row(
                                 user.getName(),
                                 String.join(", ", user.getHashesList()),
                                 String.join(", ", user.getGroupsList()),
                                 state(user),
-                                Cell.bad(String.join(", ", user.getMissingAtList())), Texts.pairs(user.getAttributesMap()));
+                                Cell.bad(String.join(", ", user.getMissingAtList())),
+                                Texts.pairs(user.getAttributesMap()));
                     }
                     ctl.out().show(found, table);
                 });
@@ -96,14 +104,23 @@ final class UserCommand {
     @Command(description = "Shows a user and its own ACL rules.")
     void show(@Parameters(paramLabel = "NAME") String name) {
         User user = stub().getUser(GetUserRequest.newBuilder().setName(name).build());
-        Table table = new Table("!USER", "PASSWORD", "KEPT IN", "GROUPS", "STATE", "DESCRIPTION", "ATTRIBUTES");
+        Table table =
+                new Table(
+                        "!USER",
+                        "PASSWORD",
+                        "KEPT IN",
+                        "GROUPS",
+                        "STATE",
+                        "DESCRIPTION",
+                        "ATTRIBUTES");
         table.row(
                 user.getName(),
                 String.join(", ", user.getHashesList()),
                 user.getStoredPassword() || user.getHashesCount() == 0 ? "store" : "file",
                 String.join(", ", user.getGroupsList()),
                 state(user),
-                user.getDescription(), Texts.pairs(user.getAttributesMap()));
+                user.getDescription(),
+                Texts.pairs(user.getAttributesMap()));
         if (user.getRulesCount() == 0) {
             ctl.out().show(user, table);
         } else {

@@ -1,28 +1,25 @@
 package io.carillon.api.cli.importer;
 
-import io.carillon.auth.AccessDecision;
-import io.carillon.config.auth.AnonymousPolicy;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.IOException;
-import io.carillon.api.cli.importer.ImportPlan;
-import io.carillon.api.v1.ImportResult;
-import io.carillon.config.listener.ListenerAccess;
-import io.carillon.auth.Operation;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.api.cli.importer.emqx.EmqxImport;
 import io.carillon.api.cli.importer.mosquitto.MosquittoImport;
+import io.carillon.api.v1.ImportResult;
+import io.carillon.auth.AccessDecision;
+import io.carillon.auth.Operation;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.HashLayout;
 import io.carillon.config.auth.HttpSourceConfig;
 import io.carillon.config.auth.PostgresSourceConfig;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.config.auth.SourceKeys;
+import io.carillon.config.listener.ListenerAccess;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The services and databases of other brokers become authSources. */
 final class SourceImportTest {
@@ -51,7 +50,9 @@ final class SourceImportTest {
       {type = file, path = "etc/acl.conf"},
       {type = http, method = get, url = "http://a_b.invalid/acl", body {t = "a&${topic}"}, headers {connection = keep-alive}}]
     """);
-        assertEquals(List.of("mongodb"), refusals(EmqxImport.read(file, Set.of()))); Imported imported = Imported.write(EmqxImport.read(file, Set.of("mongodb")), folder.resolve("out"));
+        assertEquals(List.of("mongodb"), refusals(EmqxImport.read(file, Set.of())));
+        Imported imported =
+                Imported.write(EmqxImport.read(file, Set.of("mongodb")), folder.resolve("out"));
         CarillonConfig config = imported.config();
         List<SourceConfig> sources = config.auth().sources();
         assertEquals(Optional.of(List.of("file", "http-acl")), config.find(SourceKeys.ACL_ORDER));
@@ -83,7 +84,11 @@ final class SourceImportTest {
     auth_opt_http_aclcheck_uri /acl
     auth_opt_http_response_mode text
     """);
-        assertEquals(List.of("redis"), refusals(MosquittoImport.read(folder, List.of(), Set.of(), ""))); Imported imported = Imported.write(MosquittoImport.read(folder, List.of(), Set.of("redis"), ""),
+        assertEquals(
+                List.of("redis"), refusals(MosquittoImport.read(folder, List.of(), Set.of(), "")));
+        Imported imported =
+                Imported.write(
+                        MosquittoImport.read(folder, List.of(), Set.of("redis"), ""),
                         folder.resolve("out"));
         HttpSourceConfig http =
                 (HttpSourceConfig) imported.config().auth().sources().getFirst().backend();
@@ -98,14 +103,26 @@ final class SourceImportTest {
         assertEquals(List.of("redis"), imported.losses("auth source"));
     }
 
-private List<String> refusals(ImportPlan plan) { return Imported.write(plan, folder.resolve("refused")).names(ImportResult.Outcome.REFUSED, "setting"); }
+    private List<String> refusals(ImportPlan plan) {
+        return Imported.write(plan, folder.resolve("refused"))
+                .names(ImportResult.Outcome.REFUSED, "setting");
+    }
 
-private Path write(String name, String text) throws IOException { return Files.writeString(folder.resolve(name), text); }
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text);
+    }
 
-private Imported goAuthWithFiles(String before, String after) throws IOException {
-write("pw", "backend:PBKDF2$sha512$2$c2FsdA==$iBbMOq9xNzY5w0FQSbK2Vy+NK62NdkH/ZAKTnfUNtHo=\nbroken:secret\n");
-write("rules", "topic write all/%u\nuser backend\ntopic a/#\ntopic deny a/keys\nuser unknown\ntopic #\n");
-write("mosquitto.conf", before + """
+    private Imported goAuthWithFiles(String before, String after) throws IOException {
+        write(
+                "pw",
+                "backend:PBKDF2$sha512$2$c2FsdA==$iBbMOq9xNzY5w0FQSbK2Vy+NK62NdkH/ZAKTnfUNtHo=\nbroken:secret\n");
+        write(
+                "rules",
+                "topic write all/%u\nuser backend\ntopic a/#\ntopic deny a/keys\nuser unknown\ntopic #\n");
+        write(
+                "mosquitto.conf",
+                before
+                        + """
         listener 1883
         allow_anonymous true
         auth_plugin /mosquitto/go-auth.so
@@ -116,41 +133,69 @@ write("mosquitto.conf", before + """
         auth_opt_http_getuser_uri /user
         auth_opt_http_superuser_uri /superuser
         auth_opt_http_aclcheck_uri /acl
-        """ + after);
-return Imported.write(MosquittoImport.read(folder, List.of(), Set.of(), ""), folder.resolve("out"));
-}
+        """
+                        + after);
+        return Imported.write(
+                MosquittoImport.read(folder, List.of(), Set.of(), ""), folder.resolve("out"));
+    }
 
-@Test void theAccountsOfTheFilesBackendStayLocal() throws Exception {
-Imported imported = goAuthWithFiles("", "");
-CarillonConfig config = imported.config();
-assertEquals(Optional.of(List.of("password", "http")), config.find(SourceKeys.LOGIN_ORDER));
-assertEquals(AnonymousPolicy.FALSE, config.auth().allowAnonymous());
-assertTrue(config.auth().sources().getFirst().superusersOfAllLogins());
-assertTrue(imported.logsIn("backend", "pw"));
-assertEquals(List.of("broken"), imported.losses("user"));
-assertTrue(imported.maySubscribe("backend", "a/#") && imported.mayPublish("pump", "all/pump"));
-assertFalse(imported.mayPublish("backend", "a/keys") || imported.mayPublish("unknown", "a") || imported.maySubscribe("pump", "a"));
-assertTrue(imported.plan().findings().report(false).getLinesList().stream().anyMatch(line -> line.getGainsAccess() && line.getNamesList().contains("read access")));
-}
+    @Test
+    void theAccountsOfTheFilesBackendStayLocal() throws Exception {
+        Imported imported = goAuthWithFiles("", "");
+        CarillonConfig config = imported.config();
+        assertEquals(Optional.of(List.of("password", "http")), config.find(SourceKeys.LOGIN_ORDER));
+        assertEquals(AnonymousPolicy.FALSE, config.auth().allowAnonymous());
+        assertTrue(config.auth().sources().getFirst().superusersOfAllLogins());
+        assertTrue(imported.logsIn("backend", "pw"));
+        assertEquals(List.of("broken"), imported.losses("user"));
+        assertTrue(
+                imported.maySubscribe("backend", "a/#") && imported.mayPublish("pump", "all/pump"));
+        assertFalse(
+                imported.mayPublish("backend", "a/keys")
+                        || imported.mayPublish("unknown", "a")
+                        || imported.maySubscribe("pump", "a"));
+        assertTrue(
+                imported.plan().findings().report(false).getLinesList().stream()
+                        .anyMatch(
+                                line ->
+                                        line.getGainsAccess()
+                                                && line.getNamesList().contains("read access")));
+    }
 
-@Test void listenersWithoutThePluginUseNeitherItsSourcesNorItsAccounts() throws Exception {
-write("inner", "# No users.\n");
-CarillonConfig config = goAuthWithFiles("per_listener_settings true\n", "listener 1884\nallow_anonymous true\nlistener 1885\npassword_file inner\n").config();
-ListenerAccess plugin = config.listeners().get("mqtt-1883").access();
-ListenerAccess open = config.listeners().get("mqtt-1884").access();
-ListenerAccess inner = config.listeners().get("mqtt-1885").access();
-assertTrue(plugin.checksPasswords() && plugin.passwordFile().isEmpty() && !plugin.ignoreSources());
-assertTrue(open.ignoreSources() && !open.checksPasswords() && open.admitsClients());
-assertTrue(inner.ignoreSources() && inner.passwordFile().isPresent());
-}
+    @Test
+    void listenersWithoutThePluginUseNeitherItsSourcesNorItsAccounts() throws Exception {
+        write("inner", "# No users.\n");
+        CarillonConfig config =
+                goAuthWithFiles(
+                                "per_listener_settings true\n",
+                                "listener 1884\nallow_anonymous true\nlistener 1885\npassword_file inner\n")
+                        .config();
+        ListenerAccess plugin = config.listeners().get("mqtt-1883").access();
+        ListenerAccess open = config.listeners().get("mqtt-1884").access();
+        ListenerAccess inner = config.listeners().get("mqtt-1885").access();
+        assertTrue(
+                plugin.checksPasswords()
+                        && plugin.passwordFile().isEmpty()
+                        && !plugin.ignoreSources());
+        assertTrue(open.ignoreSources() && !open.checksPasswords() && open.admitsClients());
+        assertTrue(inner.ignoreSources() && inner.passwordFile().isPresent());
+    }
 
-@Test void aComposeFileBringsItsVariablesAndMountedFiles() throws Exception {
-write(".env", "API=api.invalid # a comment\n");
-write("more.env", "EMQX_AUTHORIZATION__SOURCES='[{type = http, url = \"http://api.invalid/${topic}\"}, {type = file}]'\n");
-write("mine.conf", "authorization.no_match = allow\nauthentication {mechanism = password_based, backend = http}");
-write("accounts", "user_id,password,is_superuser\nbackend,pw,true\n");
-write("acl.conf", "{allow, {username, \"pump\"}, publish, [\"a\"]}.");
-Path compose = write("compose.yaml", """
+    @Test
+    void aComposeFileBringsItsVariablesAndMountedFiles() throws Exception {
+        write(".env", "API=api.invalid # a comment\n");
+        write(
+                "more.env",
+                "EMQX_AUTHORIZATION__SOURCES='[{type = http, url = \"http://api.invalid/${topic}\"}, {type = file}]'\n");
+        write(
+                "mine.conf",
+                "authorization.no_match = allow\nauthentication {mechanism = password_based, backend = http}");
+        write("accounts", "user_id,password,is_superuser\nbackend,pw,true\n");
+        write("acl.conf", "{allow, {username, \"pump\"}, publish, [\"a\"]}.");
+        Path compose =
+                write(
+                        "compose.yaml",
+                        """
         x-common: &common
           EMQX_AUTHORIZATION__NO_MATCH: deny
         services:
@@ -165,26 +210,46 @@ Path compose = write("compose.yaml", """
               EMQX_AUTHENTICATION__1__BODY__USER: $${username}
               EMQX_AUTHENTICATION__2: '{mechanism = password_based, backend = built_in_database, bootstrap_file = "/users.csv"}'
         """);
-Imported imported = Imported.write(EmqxImport.read(compose, Set.of()), folder.resolve("out"));
-CarillonConfig config = imported.config();
-HttpSourceConfig.Request login = ((HttpSourceConfig) config.auth().sources().getLast().backend()).login().orElseThrow();
-assertEquals("http://api.invalid:81/login", login.url().source());
-assertEquals("{\"user\":\"${username}\"}", login.body().orElseThrow().source());
-assertEquals(Optional.of(List.of("password", "http-login")), config.find(SourceKeys.LOGIN_ORDER));
-assertEquals(Optional.of(List.of("file", "http-acl")), config.find(SourceKeys.ACL_ORDER));
-assertTrue(imported.logsIn("backend", "pw") && imported.mayPublish("backend", "b"));
-assertFalse(imported.mayPublish("pump", "b"));
-AccessDecision afterTheSource = imported.rules().decide(Imported.client("pump"), new Operation.Publish(Topic.of("a"), QoS.AT_MOST_ONCE, false));
-assertTrue(afterTheSource.allowed() && !afterTheSource.isByRule());
-}
+        Imported imported =
+                Imported.write(EmqxImport.read(compose, Set.of()), folder.resolve("out"));
+        CarillonConfig config = imported.config();
+        HttpSourceConfig.Request login =
+                ((HttpSourceConfig) config.auth().sources().getLast().backend())
+                        .login()
+                        .orElseThrow();
+        assertEquals("http://api.invalid:81/login", login.url().source());
+        assertEquals("{\"user\":\"${username}\"}", login.body().orElseThrow().source());
+        assertEquals(
+                Optional.of(List.of("password", "http-login")),
+                config.find(SourceKeys.LOGIN_ORDER));
+        assertEquals(Optional.of(List.of("file", "http-acl")), config.find(SourceKeys.ACL_ORDER));
+        assertTrue(imported.logsIn("backend", "pw") && imported.mayPublish("backend", "b"));
+        assertFalse(imported.mayPublish("pump", "b"));
+        AccessDecision afterTheSource =
+                imported.rules()
+                        .decide(
+                                Imported.client("pump"),
+                                new Operation.Publish(Topic.of("a"), QoS.AT_MOST_ONCE, false));
+        assertTrue(afterTheSource.allowed() && !afterTheSource.isByRule());
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', value = {
-"EMQX_AUTH__*| EMQX_AUTH__HTTP__AUTH_REQ=http://a.invalid",
-"jwt| EMQX_AUTHENTICATION__1__MECHANISM=jwt",
-"redis| EMQX_AUTHORIZATION__SOURCES__1__TYPE=redis",
-"built_in_database| export EMQX_AUTHENTICATION=[{mechanism=password_based, backend=built_in_database}]"})
-void variablesThatWouldLockClientsOutAreRefusedByName(String option, String line) throws Exception {
-assertEquals(List.of(option), refusals(EmqxImport.read(write("emqx.conf", "listeners {}"), List.of(write("variables", line)), Set.of())));
-}
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "EMQX_AUTH__*| EMQX_AUTH__HTTP__AUTH_REQ=http://a.invalid",
+                "jwt| EMQX_AUTHENTICATION__1__MECHANISM=jwt",
+                "redis| EMQX_AUTHORIZATION__SOURCES__1__TYPE=redis",
+                "built_in_database| export EMQX_AUTHENTICATION=[{mechanism=password_based, backend=built_in_database}]"
+            })
+    void variablesThatWouldLockClientsOutAreRefusedByName(String option, String line)
+            throws Exception {
+        assertEquals(
+                List.of(option),
+                refusals(
+                        EmqxImport.read(
+                                write("emqx.conf", "listeners {}"),
+                                List.of(write("variables", line)),
+                                Set.of())));
+    }
 }

@@ -39,9 +39,13 @@ public final class Restrictions {
     }
 
     /** Clients would be locked out, so no file is written unless the operator accepts that. */
-public void refuseLockout(String option, String reason) { if (!ignored.contains(option)) { refusals.add(new Refusal(option, reason)); } }
+    public void refuseLockout(String option, String reason) {
+        if (!ignored.contains(option)) {
+            refusals.add(new Refusal(option, reason));
+        }
+    }
 
-public void unknown(String option) {
+    public void unknown(String option) {
         refuse(option, "unknown option, which might restrict access");
     }
 

@@ -1,18 +1,19 @@
 package io.carillon.api.cli.importer;
 
-import java.util.regex.Pattern;
 import io.carillon.text.TextFile;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A password file to write. Accepts only lines that a node can read. */
 public final class UserFile {
     /** The bcrypt hashes that a node accepts. */
-public static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+    public static final Pattern BCRYPT =
+            Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
 
-private static final int USER_LENGTH_MAX = 1_024;
+    private static final int USER_LENGTH_MAX = 1_024;
 
     private final Findings findings;
     private final Map<String, String> hashes = new TreeMap<>();

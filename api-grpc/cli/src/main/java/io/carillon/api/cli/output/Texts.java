@@ -1,8 +1,5 @@
 package io.carillon.api.cli.output;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.TreeMap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
@@ -15,6 +12,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Values as people read them. */
 public final class Texts {
@@ -118,6 +118,11 @@ public final class Texts {
         return seconds / large + name + (rest == 0 ? "" : " " + rest + smallName);
     }
 
-/** Such as {@code site=north, tenant=acme}. */
-public static String pairs(Map<String, String> values) { return new TreeMap<>(values).entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(", ")); }
+    /** Such as {@code site=north, tenant=acme}. */
+    public static String pairs(Map<String, String> values) {
+        return new TreeMap<>(values)
+                .entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .collect(Collectors.joining(", "));
+    }
 }

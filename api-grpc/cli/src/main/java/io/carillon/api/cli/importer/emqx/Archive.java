@@ -1,10 +1,8 @@
 package io.carillon.api.cli.importer.emqx;
 
-import io.carillon.api.cli.importer.ImportPlan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -18,14 +16,13 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.carillon.api.cli.importer.Findings;
+import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
-import io.carillon.api.cli.importer.SourceFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,25 +45,42 @@ final class Archive {
     private final Map<String, byte[]> tables = new TreeMap<>();
     private JsonObject config = new JsonObject();
 
-    private boolean configFile; private ConfigFiles files = new ConfigFiles(List.of());
+    private boolean configFile;
+    private ConfigFiles files = new ConfigFiles(List.of());
 
     private Archive() {}
 
     /** Configuration files instead of an export. */
-static Archive ofConfig(List<Path> files) throws IOException {
-Archive archive = new Archive().with(files);
-archive.configFile = true;
-if (Stream.of("authentication", "authorization", "listeners", "auth").noneMatch(archive.config::has)) { throw new IOException("it has neither authentication, authorization nor listeners"); }
-return archive;
-}
+    static Archive ofConfig(List<Path> files) throws IOException {
+        Archive archive = new Archive().with(files);
+        archive.configFile = true;
+        if (Stream.of("authentication", "authorization", "listeners", "auth")
+                .noneMatch(archive.config::has)) {
+            throw new IOException("it has neither authentication, authorization nor listeners");
+        }
+        return archive;
+    }
 
-/** Applies the files that override its configuration. */
-Archive with(List<Path> overrides) throws IOException { files = new ConfigFiles(overrides); files.applyTo(config); return this; }
+    /** Applies the files that override its configuration. */
+    Archive with(List<Path> overrides) throws IOException {
+        files = new ConfigFiles(overrides);
+        files.applyTo(config);
+        return this;
+    }
 
-ConfigFiles files() { return files; }
+    ConfigFiles files() {
+        return files;
+    }
 
-/** An export is still of use without some clients, for its users and state. Bare settings are not. */
-void locksOut(String option, String reason, ImportPlan plan) { if (configFile) { plan.restrictions().refuseLockout(option, reason); } }
+    /**
+     * An export is still of use without some clients, for its users and state. Bare settings are
+     * not.
+     */
+    void locksOut(String option, String reason, ImportPlan plan) {
+        if (configFile) {
+            plan.restrictions().refuseLockout(option, reason);
+        }
+    }
 
     boolean isConfigFile() {
         return configFile;

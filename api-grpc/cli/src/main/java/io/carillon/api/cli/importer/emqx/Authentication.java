@@ -1,10 +1,10 @@
 package io.carillon.api.cli.importer.emqx;
 
-import java.nio.file.Path;
 import com.google.gson.JsonObject;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
 import io.carillon.api.cli.importer.Restrictions;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,8 @@ final class Authentication {
                         : Json.objects(config, "authentication");
         Optional<JsonObject> builtIn = Optional.empty();
         List<String> earlier = new ArrayList<>();
-        List<String> order = new ArrayList<>(List.of("password")); // so that no local password reaches a source
+        List<String> order =
+                new ArrayList<>(List.of("password")); // so that no local password reaches a source
 
         for (JsonObject each : chain) {
             String name = Json.text(each, "mechanism") + ":" + Json.text(each, "backend");
@@ -39,7 +40,15 @@ final class Authentication {
                 builtIn = Optional.of(each);
                 if (enabled) {
                     classify(each, earlier, plan.restrictions());
-                    if (order.size() > 1) { plan.findings().gains("authenticator", name, "now comes first, so " + order.get(1) + " can no longer reject its users"); }
+                    if (order.size() > 1) {
+                        plan.findings()
+                                .gains(
+                                        "authenticator",
+                                        name,
+                                        "now comes first, so "
+                                                + order.get(1)
+                                                + " can no longer reject its users");
+                    }
                 }
             } else if (source.isPresent()) {
                 refuseAfter(earlier, name, plan.restrictions());
@@ -55,8 +64,11 @@ final class Authentication {
                                 "authenticator",
                                 name,
                                 "its clients can't log in until you set up auth.jwt or authSources");
-                archive.locksOut(name.replaceFirst("^password_based:|:$", ""), "this authenticator, or a setting listed above, is not supported, so its clients would be locked out", plan);
-// These two pass on a client that sends a plain password.
+                archive.locksOut(
+                        name.replaceFirst("^password_based:|:$", ""),
+                        "this authenticator, or a setting listed above, is not supported, so its clients would be locked out",
+                        plan);
+                // These two pass on a client that sends a plain password.
                 if (!name.startsWith("jwt:") && !name.startsWith("scram:")) {
                     earlier.add(name);
                 }
@@ -97,18 +109,31 @@ final class Authentication {
                 superusers.add(user);
             }
         }
-        if (builtIn.isPresent() && Json.flag(settings, "enable", true)) { superusers.addAll(bootstrap(settings, archive, plan)); }
-return superusers; }
+        if (builtIn.isPresent() && Json.flag(settings, "enable", true)) {
+            superusers.addAll(bootstrap(settings, archive, plan));
+        }
+        return superusers;
+    }
 
-private static List<String> bootstrap(JsonObject builtIn, Archive archive, ImportPlan plan) {
-String name = builtIn.has("bootstrap_file") ? Json.text(builtIn, "bootstrap_file") : "etc/auth-built-in-db-bootstrap.csv";
-Optional<Path> file = archive.files().find(name);
-if (file.isEmpty() && archive.isConfigFile()) {
-plan.findings().dropped("authenticator", "built_in_database", "its users are not in these files, and can't log in");
-archive.locksOut("built_in_database", "its users would be locked out; import an export and add these files with --with, or put its bootstrap_file beside them", plan);
-}
-return file.map(path -> BootstrapUsers.add(path, builtIn, plan)).orElse(List.of());
-}
+    private static List<String> bootstrap(JsonObject builtIn, Archive archive, ImportPlan plan) {
+        String name =
+                builtIn.has("bootstrap_file")
+                        ? Json.text(builtIn, "bootstrap_file")
+                        : "etc/auth-built-in-db-bootstrap.csv";
+        Optional<Path> file = archive.files().find(name);
+        if (file.isEmpty() && archive.isConfigFile()) {
+            plan.findings()
+                    .dropped(
+                            "authenticator",
+                            "built_in_database",
+                            "its users are not in these files, and can't log in");
+            archive.locksOut(
+                    "built_in_database",
+                    "its users would be locked out; import an export and add these files with --with, or put its bootstrap_file beside them",
+                    plan);
+        }
+        return file.map(path -> BootstrapUsers.add(path, builtIn, plan)).orElse(List.of());
+    }
 
     private static void classify(
             JsonObject builtIn, List<String> earlier, Restrictions restrictions) {

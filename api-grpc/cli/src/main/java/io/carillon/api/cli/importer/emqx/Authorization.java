@@ -62,12 +62,24 @@ final class Authorization {
         }
         for (JsonObject source : Json.objects(config, "sources")) {
             if (whole && Json.flag(source, "enable", true)) {
-                if (archive.isConfigFile() && Json.text(source, "type").equals("built_in_database")) { archive.locksOut("built_in_database", "its rules are only in an export; import that, and add these files with --with", plan); }
-whole = addSource(source, table, Json.object(config, "cache"));
-if (!whole && !rules.hasCatchAll()) { archive.locksOut(Json.text(source, "type"), "this rule source is missing or not supported, so clients would lose its topics and those of later sources", plan); }
-if (!superusers.isEmpty() && !order.isEmpty() && !order.getFirst().equals("file")) {
-rules.continueAsDefaults(); // superusers must precede the source, and the other rules follow it
-}
+                if (archive.isConfigFile()
+                        && Json.text(source, "type").equals("built_in_database")) {
+                    archive.locksOut(
+                            "built_in_database",
+                            "its rules are only in an export; import that, and add these files with --with",
+                            plan);
+                }
+                whole = addSource(source, table, Json.object(config, "cache"));
+                if (!whole && !rules.hasCatchAll()) {
+                    archive.locksOut(
+                            Json.text(source, "type"),
+                            "this rule source is missing or not supported, so clients would lose its topics and those of later sources",
+                            plan);
+                }
+                if (!superusers.isEmpty() && !order.isEmpty() && !order.getFirst().equals("file")) {
+                    rules.continueAsDefaults(); // superusers must precede the source, and the
+                    // other rules follow it
+                }
             } else if (!whole) {
                 findings.dropped(
                         "rule source",
@@ -77,10 +89,17 @@ rules.continueAsDefaults(); // superusers must precede the source, and the other
         }
         if (order.stream().anyMatch(name -> !name.equals("file"))) {
             if (!superusers.isEmpty() && !order.getFirst().equals("file")) {
-if (order.contains("file") && !order.getLast().equals("file")) { restrictions.refuse("authorization.sources", "with superusers, local rules between two external sources would follow both"); }
-order.addFirst("file");
-}
-plan.settings().put("acl.order", Stream.concat(order.stream(), Stream.of("file")).distinct().toList());
+                if (order.contains("file") && !order.getLast().equals("file")) {
+                    restrictions.refuse(
+                            "authorization.sources",
+                            "with superusers, local rules between two external sources would follow both");
+                }
+                order.addFirst("file");
+            }
+            plan.settings()
+                    .put(
+                            "acl.order",
+                            Stream.concat(order.stream(), Stream.of("file")).distinct().toList());
         }
         if (List.of("", "allow").contains(Json.text(config, "no_match"))) {
             if (whole) {
@@ -104,7 +123,9 @@ plan.settings().put("acl.order", Stream.concat(order.stream(), Stream.of("file")
             findings.loses("setting", "no_match", "has an unknown value, which is taken as deny");
         }
         if (Json.text(config, "deny_action").equals("disconnect")) {
-            findings.gains("setting", "deny_action",
+            findings.gains(
+                    "setting",
+                    "deny_action",
                     "a denied request fails, but the client stays connected");
         }
     }

@@ -1,42 +1,61 @@
 package io.carillon.api.cli.importer.emqx;
 
-import java.util.ArrayList;
+import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.carillon.api.users.CsvFile;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
-import com.google.gson.JsonObject;
-import java.util.List;
-import java.nio.file.Path;
 import io.carillon.api.cli.importer.SourceFiles;
+import io.carillon.api.users.CsvFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
 /** The accounts in the {@code bootstrap_file} of the built-in database, as CSV or JSON. */
 final class BootstrapUsers {
-private BootstrapUsers() {}
+    private BootstrapUsers() {}
 
-/** Adds those that the plan lacks, and returns the superusers among them. */
-static List<String> add(Path file, JsonObject authenticator, ImportPlan plan) {
-boolean hashed = Json.text(authenticator, "bootstrap_type").equals("hash");
-JsonObject algorithm = hashed ? Json.object(authenticator, "password_hash_algorithm") : Json.parse("{name: plain, salt_position: disable}");
-List<String> superusers = new ArrayList<>();
-for (JsonObject row : rows(SourceFiles.text(file).strip())) {
-String user = Json.text(row, "user_id");
-if (!plan.users().hashes().containsKey(user)) {
-Hashes.addUser(plan, user, Json.text(authenticator, "user_id_type").equals("clientid"),
- Hashes.of(algorithm, user, ByteString.copyFromUtf8(Json.text(row, "salt")), Json.text(row, hashed ? "password_hash" : "password")));
-if (Json.text(row, "is_superuser").equals("true") && plan.users().hashes().containsKey(user)) { superusers.add(user); }
-} }
-return superusers;
-}
+    /** Adds those that the plan lacks, and returns the superusers among them. */
+    static List<String> add(Path file, JsonObject authenticator, ImportPlan plan) {
+        boolean hashed = Json.text(authenticator, "bootstrap_type").equals("hash");
+        JsonObject algorithm =
+                hashed
+                        ? Json.object(authenticator, "password_hash_algorithm")
+                        : Json.parse("{name: plain, salt_position: disable}");
+        List<String> superusers = new ArrayList<>();
+        for (JsonObject row : rows(SourceFiles.text(file).strip())) {
+            String user = Json.text(row, "user_id");
+            if (!plan.users().hashes().containsKey(user)) {
+                Hashes.addUser(
+                        plan,
+                        user,
+                        Json.text(authenticator, "user_id_type").equals("clientid"),
+                        Hashes.of(
+                                algorithm,
+                                user,
+                                ByteString.copyFromUtf8(Json.text(row, "salt")),
+                                Json.text(row, hashed ? "password_hash" : "password")));
+                if (Json.text(row, "is_superuser").equals("true")
+                        && plan.users().hashes().containsKey(user)) {
+                    superusers.add(user);
+                }
+            }
+        }
+        return superusers;
+    }
 
-private static List<JsonObject> rows(String text) {
-if (text.startsWith("[")) { return Json.objects(Json.parse("{users: " + text + "}"), "users"); }
-List<List<String>> lines = CsvFile.rows(text);
-List<JsonObject> rows = new ArrayList<>();
-for (List<String> cells : lines.stream().skip(1).toList()) {
-JsonObject row = new JsonObject();
-for (int i = 0; i < Math.min(cells.size(), lines.getFirst().size()); i++) { row.addProperty(lines.getFirst().get(i), cells.get(i)); }
-rows.add(row);
-}
-return rows;
-}
+    private static List<JsonObject> rows(String text) {
+        if (text.startsWith("[")) {
+            return Json.objects(Json.parse("{users: " + text + "}"), "users");
+        }
+        List<List<String>> lines = CsvFile.rows(text);
+        List<JsonObject> rows = new ArrayList<>();
+        for (List<String> cells : lines.stream().skip(1).toList()) {
+            JsonObject row = new JsonObject();
+            for (int i = 0; i < Math.min(cells.size(), lines.getFirst().size()); i++) {
+                row.addProperty(lines.getFirst().get(i), cells.get(i));
+            }
+            rows.add(row);
+        }
+        return rows;
+    }
 }

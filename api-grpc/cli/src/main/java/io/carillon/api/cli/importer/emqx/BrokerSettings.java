@@ -37,7 +37,8 @@ record BrokerSettings(Archive archive, ImportPlan plan) {
 
     private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,9})([KMG]?)B?");
 
-    void translate() { JsonObject config = archive.config();
+    void translate() {
+        JsonObject config = archive.config();
         JsonObject mqtt = Json.object(config, "mqtt");
         mqtt.keySet().forEach(key -> mqtt(mqtt, key));
         JsonObject zones = Json.object(config, "zones");
@@ -148,11 +149,23 @@ record BrokerSettings(Archive archive, ImportPlan plan) {
                             "authenticator",
                             name + ".authentication",
                             "the users of a single listener are not imported");
-archive.locksOut(name + ".authentication", "authentication per listener is not supported, so its clients would be locked out", plan); }
-if (Json.text(listener, "enable_authn").equals("false") && archive.config().has("authentication")) {
-plan.findings().dropped("listener", name, "its clients need no login; add a listener with auth.allowAnonymous, auth.ignorePasswords and auth.ignoreSources");
-archive.locksOut(name + ".enable_authn", "a listener without authentication is not imported, so its clients would be locked out", plan);
-}
+            archive.locksOut(
+                    name + ".authentication",
+                    "authentication per listener is not supported, so its clients would be locked out",
+                    plan);
+        }
+        if (Json.text(listener, "enable_authn").equals("false")
+                && archive.config().has("authentication")) {
+            plan.findings()
+                    .dropped(
+                            "listener",
+                            name,
+                            "its clients need no login; add a listener with auth.allowAnonymous, auth.ignorePasswords and auth.ignoreSources");
+            archive.locksOut(
+                    name + ".enable_authn",
+                    "a listener without authentication is not imported, so its clients would be locked out",
+                    plan);
+        }
     }
 
     private void refuseIf(boolean restricts, String option) {

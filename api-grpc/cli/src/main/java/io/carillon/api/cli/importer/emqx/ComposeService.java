@@ -1,97 +1,160 @@
 package io.carillon.api.cli.importer.emqx;
 
-import java.nio.file.Files;
+import io.carillon.api.cli.importer.SourceFiles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import io.carillon.api.cli.importer.SourceFiles;
 import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
 /**
  * The EMQX service of a Compose file.
  *
  * @param mounts the local files and directories by their paths in the container
  */
 record ComposeService(Map<String, String> variables, Map<String, Path> mounts) {
-private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$([A-Za-z_]\\w*+)|\\$\\{(\\w++)(?:(:?)([-?+])((?:\\$\\{[^}]*+}|[^}])*+))?}");
+    private static final Pattern REFERENCE =
+            Pattern.compile(
+                    "\\$\\$|\\$([A-Za-z_]\\w*+)|\\$\\{(\\w++)(?:(:?)([-?+])((?:\\$\\{[^}]*+}|[^}])*+))?}");
 
-/** Of a cluster, it reads the first node. */
-static ComposeService read(Path file) throws IOException {
-Path dotEnv = file.resolveSibling(".env");
-Map<String, String> outer = Files.isRegularFile(dotEnv) ? Variables.read(SourceFiles.text(dotEnv), text -> text) : Map.of();
-UnaryOperator<String> expand = text -> interpolate(text, outer);
-Map<String, Object> service = findService(file);
-if (service.containsKey("extends")) { throw new IOException("its service uses extends; import the output of 'docker compose config'"); }
-Map<String, String> variables = new LinkedHashMap<>();
-for (Object each : list(service.get("env_file"))) {
-Path path = file.resolveSibling(expand.apply(String.valueOf(map(each).getOrDefault("path", each))));
-if (Files.exists(path) || !Objects.equals(map(each).get("required"), false)) { variables.putAll(Variables.read(SourceFiles.text(path), expand)); }
-}
-map(service.get("environment")).forEach((name, value) -> variables.put(name, expand.apply(String.valueOf(value))));
-for (Object each : list(service.get("environment"))) {
-if (each instanceof String assignment) {
-String[] parts = assignment.split("=", 2);
-variables.put(parts[0].strip(), expand.apply(parts.length == 2 ? parts[1] : "${" + assignment + "}"));
-} }
-Map<String, Path> mounts = new LinkedHashMap<>();
-for (Object each : list(service.get("volumes"))) {
-String[] parts = expand.apply(each instanceof String text ? text : map(each).get("source") + ":" + map(each).get("target")).replace("${PWD}", ".").split(":", -1);
-if (parts.length > 1 && parts[0].matches("[./~$].*")) { mounts.put(parts[1].replaceFirst("/$", ""), file.resolveSibling(parts[0])); }
-}
-return new ComposeService(variables, mounts);
-}
+    /** Of a cluster, it reads the first node. */
+    static ComposeService read(Path file) throws IOException {
+        Path dotEnv = file.resolveSibling(".env");
+        Map<String, String> outer =
+                Files.isRegularFile(dotEnv)
+                        ? Variables.read(SourceFiles.text(dotEnv), text -> text)
+                        : Map.of();
+        UnaryOperator<String> expand = text -> interpolate(text, outer);
+        Map<String, Object> service = findService(file);
+        if (service.containsKey("extends")) {
+            throw new IOException(
+                    "its service uses extends; import the output of 'docker compose config'");
+        }
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (Object each : list(service.get("env_file"))) {
+            Path path =
+                    file.resolveSibling(
+                            expand.apply(String.valueOf(map(each).getOrDefault("path", each))));
+            if (Files.exists(path) || !Objects.equals(map(each).get("required"), false)) {
+                variables.putAll(Variables.read(SourceFiles.text(path), expand));
+            }
+        }
+        map(service.get("environment"))
+                .forEach((name, value) -> variables.put(name, expand.apply(String.valueOf(value))));
+        for (Object each : list(service.get("environment"))) {
+            if (each instanceof String assignment) {
+                String[] parts = assignment.split("=", 2);
+                variables.put(
+                        parts[0].strip(),
+                        expand.apply(parts.length == 2 ? parts[1] : "${" + assignment + "}"));
+            }
+        }
+        Map<String, Path> mounts = new LinkedHashMap<>();
+        for (Object each : list(service.get("volumes"))) {
+            String[] parts =
+                    expand.apply(
+                                    each instanceof String text
+                                            ? text
+                                            : map(each).get("source")
+                                                    + ":"
+                                                    + map(each).get("target"))
+                            .replace("${PWD}", ".")
+                            .split(":", -1);
+            if (parts.length > 1 && parts[0].matches("[./~$].*")) {
+                mounts.put(parts[1].replaceFirst("/$", ""), file.resolveSibling(parts[0]));
+            }
+        }
+        return new ComposeService(variables, mounts);
+    }
 
-private static Map<String, Object> findService(Path file) throws IOException {
-Map<String, Object> services;
-try {
-services = map(map(new Load(LoadSettings.builder().build()).loadFromString(SourceFiles.text(file))).get("services"));
-} catch (YamlEngineException | StackOverflowError e) { // its message may quote a secret
-throw new IOException("it is not valid YAML; check it with 'docker compose config'", e);
-}
-Stream<Object> byImage = services.values().stream().filter(each -> map(each).get("image") instanceof String image && image.matches("(.*[/}-])?emqx(-enterprise|-ee)?([:@].*)?"));
-Stream<Object> byName = services.entrySet().stream().filter(each -> each.getKey().matches("emqx.*|mqtt|(mqtt[-_])?broker")).map(Map.Entry::getValue);
-return map(Stream.concat(byImage, byName).findFirst().orElseThrow(() -> new IOException("it has no service whose image or name is emqx")));
-}
+    private static Map<String, Object> findService(Path file) throws IOException {
+        Map<String, Object> services;
+        try {
+            services =
+                    map(
+                            map(new Load(LoadSettings.builder().build())
+                                            .loadFromString(SourceFiles.text(file)))
+                                    .get("services"));
+        } catch (YamlEngineException | StackOverflowError e) { // its message may quote a secret
+            throw new IOException("it is not valid YAML; check it with 'docker compose config'", e);
+        }
+        Stream<Object> byImage =
+                services.values().stream()
+                        .filter(
+                                each ->
+                                        map(each).get("image") instanceof String image
+                                                && image.matches(
+                                                        "(.*[/}-])?emqx(-enterprise|-ee)?([:@].*)?"));
+        Stream<Object> byName =
+                services.entrySet().stream()
+                        .filter(each -> each.getKey().matches("emqx.*|mqtt|(mqtt[-_])?broker"))
+                        .map(Map.Entry::getValue);
+        return map(
+                Stream.concat(byImage, byName)
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "it has no service whose image or name is emqx")));
+    }
 
-/** An unknown variable stays as a placeholder, which the report then names. */
-private static String interpolate(String text, Map<String, String> variables) {
-return REFERENCE.matcher(text).replaceAll(reference -> Matcher.quoteReplacement(resolve(reference, variables)));
-}
+    /** An unknown variable stays as a placeholder, which the report then names. */
+    private static String interpolate(String text, Map<String, String> variables) {
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(reference -> Matcher.quoteReplacement(resolve(reference, variables)));
+    }
 
-private static String resolve(MatchResult reference, Map<String, String> variables) {
-if (reference.group().equals("$$")) { return "$"; }
-String name = reference.group(reference.group(1) == null ? 2 : 1);
-String value = variables.getOrDefault(name, "");
-boolean isSet = ":".equals(reference.group(3)) ? !value.isEmpty() : variables.containsKey(name);
-return switch (reference.group(4)) {
-case "-" -> isSet ? value : interpolate(reference.group(5), variables);
-case "+" -> isSet ? interpolate(reference.group(5), variables) : "";
-case null, default -> isSet ? value : "${" + name + "}";
-};
-}
+    private static String resolve(MatchResult reference, Map<String, String> variables) {
+        if (reference.group().equals("$$")) {
+            return "$";
+        }
+        String name = reference.group(reference.group(1) == null ? 2 : 1);
+        String value = variables.getOrDefault(name, "");
+        boolean isSet =
+                ":".equals(reference.group(3)) ? !value.isEmpty() : variables.containsKey(name);
+        return switch (reference.group(4)) {
+            case "-" -> isSet ? value : interpolate(reference.group(5), variables);
+            case "+" -> isSet ? interpolate(reference.group(5), variables) : "";
+            case null, default -> isSet ? value : "${" + name + "}";
+        };
+    }
 
-private static Map<String, Object> map(@Nullable Object node) { return map(node, 8); }
+    private static Map<String, Object> map(@Nullable Object node) {
+        return map(node, 8);
+    }
 
-/** Resolves YAML's merge key. In Compose, a key without a value refers to the variable of that name. */
-private static Map<String, Object> map(@Nullable Object node, int mergeDepth) {
-Map<String, Object> fields = new LinkedHashMap<>();
-if (node instanceof Map<?, ?> given && mergeDepth > 0) {
-list(given.get("<<")).reversed().forEach(base -> fields.putAll(map(base, mergeDepth - 1)));
-given.forEach((key, value) -> fields.put(String.valueOf(key), value == null ? "${" + key + "}" : value));
-fields.remove("<<");
-}
-return fields;
-}
+    /**
+     * Resolves YAML's merge key. In Compose, a key without a value refers to the variable of that
+     * name.
+     */
+    private static Map<String, Object> map(@Nullable Object node, int mergeDepth) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        if (node instanceof Map<?, ?> given && mergeDepth > 0) {
+            list(given.get("<<"))
+                    .reversed()
+                    .forEach(base -> fields.putAll(map(base, mergeDepth - 1)));
+            given.forEach(
+                    (key, value) ->
+                            fields.put(
+                                    String.valueOf(key), value == null ? "${" + key + "}" : value));
+            fields.remove("<<");
+        }
+        return fields;
+    }
 
-private static List<?> list(@Nullable Object node) { return node instanceof List<?> items ? items : Stream.ofNullable(node).toList(); }
+    private static List<?> list(@Nullable Object node) {
+        return node instanceof List<?> items ? items : Stream.ofNullable(node).toList();
+    }
 }

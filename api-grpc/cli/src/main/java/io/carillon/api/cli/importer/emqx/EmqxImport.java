@@ -1,6 +1,5 @@
 package io.carillon.api.cli.importer.emqx;
 
-import java.util.stream.Stream;
 import com.google.gson.JsonParseException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads an export of EMQX: the archive of version 5, or the JSON of 4.3 and 4.4. */
 public final class EmqxImport {
@@ -29,14 +29,20 @@ public final class EmqxImport {
      * @throws Problem if it is missing, damaged or something else
      */
     public static ImportPlan read(Path file, Set<String> ignored) {
-        return read(file, List.of(), ignored); }
+        return read(file, List.of(), ignored);
+    }
 
-/** With configuration, environment or Compose files that override it. */
-public static ImportPlan read(Path file, List<Path> overrides, Set<String> ignored) { return read(file.toString(), SourceFiles.bytes(file), overrides, ignored); }
+    /** With configuration, environment or Compose files that override it. */
+    public static ImportPlan read(Path file, List<Path> overrides, Set<String> ignored) {
+        return read(file.toString(), SourceFiles.bytes(file), overrides, ignored);
+    }
 
-static ImportPlan read(String name, ByteBuffer bytes, Set<String> ignored) { return read(name, bytes, List.of(), ignored); }
+    static ImportPlan read(String name, ByteBuffer bytes, Set<String> ignored) {
+        return read(name, bytes, List.of(), ignored);
+    }
 
-private static ImportPlan read(String name, ByteBuffer bytes, List<Path> overrides, Set<String> ignored) {
+    private static ImportPlan read(
+            String name, ByteBuffer bytes, List<Path> overrides, Set<String> ignored) {
         ImportPlan plan = new ImportPlan(ignored);
         plan.stateFrom(bytes);
         ByteString content = UnsafeByteOperations.unsafeWrap(bytes);
@@ -44,12 +50,27 @@ private static ImportPlan read(String name, ByteBuffer bytes, List<Path> overrid
             if (bytes.remaining() > 2 && bytes.getShort(0) == GZIP) {
                 translate(Archive.read(content.newInput()).with(overrides), plan);
             } else if (ConfigFiles.accepts(name, content)) {
-Archive archive = Archive.ofConfig(Stream.concat(Stream.of(Path.of(name)), overrides.stream()).toList());
-translate(archive, plan);
-plan.findings().gains("setting", "dashboard changes", "and the built-in database are only in an export; import that, and add these files with --with");
-if (!archive.files().hasVariables()) { plan.findings().gains("setting", "EMQX_*", "environment variables override this file; add the environment or Compose file with --with"); }
-} else if (!overrides.isEmpty()) {
-throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--with needs an export or a configuration of EMQX 5");
+                Archive archive =
+                        Archive.ofConfig(
+                                Stream.concat(Stream.of(Path.of(name)), overrides.stream())
+                                        .toList());
+                translate(archive, plan);
+                plan.findings()
+                        .gains(
+                                "setting",
+                                "dashboard changes",
+                                "and the built-in database are only in an export; import that, and add these files with --with");
+                if (!archive.files().hasVariables()) {
+                    plan.findings()
+                            .gains(
+                                    "setting",
+                                    "EMQX_*",
+                                    "environment variables override this file; add the environment or Compose file with --with");
+                }
+            } else if (!overrides.isEmpty()) {
+                throw new Problem(
+                        Problem.Kind.WRONG_ARGUMENTS,
+                        "--with needs an export or a configuration of EMQX 5");
             } else {
                 JsonExport.translate(Json.parse(TextFile.decode(content.toByteArray())), plan);
             }
@@ -87,8 +108,13 @@ throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--with needs an export or a con
     }
 
     private static void translate(Archive archive, ImportPlan plan) {
-        if (archive.config().has("auth") && !archive.config().has("authentication")) { plan.restrictions().refuse("EMQX_AUTH__*", "the plugins of EMQX 4 are not supported; write authSources with http.response: emqx4"); }
-List<String> superusers = Authentication.translate(archive, plan);
+        if (archive.config().has("auth") && !archive.config().has("authentication")) {
+            plan.restrictions()
+                    .refuse(
+                            "EMQX_AUTH__*",
+                            "the plugins of EMQX 4 are not supported; write authSources with http.response: emqx4");
+        }
+        List<String> superusers = Authentication.translate(archive, plan);
         RuleList rules = new RuleList(plan, Placeholders.BRACES);
         new Authorization(rules, plan).translate(archive, superusers);
         new BrokerSettings(archive, plan).translate();

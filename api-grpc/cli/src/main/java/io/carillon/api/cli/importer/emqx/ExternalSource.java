@@ -148,7 +148,14 @@ final class ExternalSource {
         boolean verified =
                 encrypted
                         && (Json.text(ssl, "verify").equals("verify_peer") || ssl.has("certfile"));
-        List<String> options = new ArrayList<>(); if (encrypted && !verified) { options.add("sslmode=require"); } if (Json.flag(config, "disable_prepared_statements", false)) { options.add("prepareThreshold=0"); } source.database(
+        List<String> options = new ArrayList<>();
+        if (encrypted && !verified) {
+            options.add("sslmode=require");
+        }
+        if (Json.flag(config, "disable_prepared_statements", false)) {
+            options.add("prepareThreshold=0");
+        }
+        source.database(
                 Json.text(config, "server"),
                 Json.text(config, "database"),
                 Json.text(config, "username"),

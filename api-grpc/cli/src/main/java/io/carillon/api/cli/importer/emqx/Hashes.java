@@ -1,24 +1,22 @@
 package io.carillon.api.cli.importer.emqx;
 
-import io.carillon.api.cli.importer.UserFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.UserFile;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /** EMQX's password hashes as lines of the password file have them. */
 final class Hashes {
-    
 
     /** By the length of their hashes in hexadecimal. */
     private static final Map<Integer, String> DIGESTS =

@@ -21,7 +21,8 @@ final class RuleList {
     private final Findings findings;
     private final Pattern placeholders;
     private final AclYaml acl;
-    private boolean hasCatchAll; private boolean asDefaults;
+    private boolean hasCatchAll;
+    private boolean asDefaults;
 
     RuleList(ImportPlan plan, Pattern placeholders) {
         this.plan = plan;
@@ -121,7 +122,9 @@ final class RuleList {
         } else if (literal) {
             acl.add(rule.exact());
             if (rule.allows() && rule.action() == Action.SUBSCRIBE) {
-                AccessRule delivery = new AccessRule(rule.who(), true, Action.RECEIVE, filter).verbatim(); acl.add(asDefaults ? delivery.asDefault() : delivery);
+                AccessRule delivery =
+                        new AccessRule(rule.who(), true, Action.RECEIVE, filter).verbatim();
+                acl.add(asDefaults ? delivery.asDefault() : delivery);
             }
         } else {
             // Whether # covers $ topics depends on EMQX's version, so take the stricter reading.
@@ -158,9 +161,11 @@ final class RuleList {
     }
 
     /** The following rules decide only if no source does. */
-void continueAsDefaults() { asDefaults = true; }
+    void continueAsDefaults() {
+        asDefaults = true;
+    }
 
-boolean hasCatchAll() {
+    boolean hasCatchAll() {
         return hasCatchAll;
     }
 

@@ -62,29 +62,65 @@ final class SecuritySettings {
                 "auth.certificateUserName",
                 ListenerSettings::verifiesCertificates,
                 listener -> usesCertificateName(listener) ? "cn" : "none");
-        if (listeners.keySet().stream().anyMatch(this::usesGoAuth)) { assignAroundGoAuth(); } else { assignFiles("auth.passwords.file", "auth.passwordFile", Kind.PASSWORDS, this::users); }
+        if (listeners.keySet().stream().anyMatch(this::usesGoAuth)) {
+            assignAroundGoAuth();
+        } else {
+            assignFiles("auth.passwords.file", "auth.passwordFile", Kind.PASSWORDS, this::users);
+        }
         assignFiles("acl.file", "acl.file", Kind.ACL, this::acl);
         listeners.forEach(this::translateNames);
     }
 
-    private boolean usesGoAuth(String listener) { return sources.getOrDefault(listener, List.of()).stream().anyMatch(each -> each.goAuth() != null); }
+    private boolean usesGoAuth(String listener) {
+        return sources.getOrDefault(listener, List.of()).stream()
+                .anyMatch(each -> each.goAuth() != null);
+    }
 
-/** The plugin's listeners get the global passwords, so that its devices can move to stored ones. The others keep to their own. */
-private void assignAroundGoAuth() {
-List<SecuritySource> global = chain(listeners.keySet().stream().filter(this::usesGoAuth).findFirst().orElseThrow(), Kind.PASSWORDS);
-if (!global.isEmpty()) { plan.files().put("auth.passwords.file", users(global)); }
-for (String name : listeners.keySet()) {
-String prefix = "listeners." + name + ".auth.";
-List<SecuritySource> own = chain(name, Kind.PASSWORDS);
-if (!usesGoAuth(name)) { plan.settings().put(prefix + "ignoreSources", true); }
-if (usesGoAuth(name) && own.equals(global)) { continue; }
-if (own.isEmpty()) { plan.settings().put(prefix + "ignorePasswords", true); }
-else { plan.files().put(prefix + "passwordFile", new GeneratedFile(name + "-users", users(own).text())); reportOwnPasswords(name); }
-} }
+    /**
+     * The plugin's listeners get the global passwords, so that its devices can move to stored ones.
+     * The others keep to their own.
+     */
+    private void assignAroundGoAuth() {
+        List<SecuritySource> global =
+                chain(
+                        listeners.keySet().stream()
+                                .filter(this::usesGoAuth)
+                                .findFirst()
+                                .orElseThrow(),
+                        Kind.PASSWORDS);
+        if (!global.isEmpty()) {
+            plan.files().put("auth.passwords.file", users(global));
+        }
+        for (String name : listeners.keySet()) {
+            String prefix = "listeners." + name + ".auth.";
+            List<SecuritySource> own = chain(name, Kind.PASSWORDS);
+            if (!usesGoAuth(name)) {
+                plan.settings().put(prefix + "ignoreSources", true);
+            }
+            if (usesGoAuth(name) && own.equals(global)) {
+                continue;
+            }
+            if (own.isEmpty()) {
+                plan.settings().put(prefix + "ignorePasswords", true);
+            } else {
+                plan.files()
+                        .put(
+                                prefix + "passwordFile",
+                                new GeneratedFile(name + "-users", users(own).text()));
+                reportOwnPasswords(name);
+            }
+        }
+    }
 
-private void reportOwnPasswords(String listener) { plan.findings().changed("listener", listener, "has its own password file, whose passwords carillonctl user does not manage; use mosquitto_passwd"); }
+    private void reportOwnPasswords(String listener) {
+        plan.findings()
+                .changed(
+                        "listener",
+                        listener,
+                        "has its own password file, whose passwords carillonctl user does not manage; use mosquitto_passwd");
+    }
 
-/** True if clients have user names after the import, so that sessions keep their owners. */
+    /** True if clients have user names after the import, so that sessions keep their owners. */
     boolean namesUsers() {
         return sources.values().stream().anyMatch(chain -> !chain.isEmpty())
                 || listeners.values().stream()
@@ -125,11 +161,20 @@ private void reportOwnPasswords(String listener) { plan.findings().changed("list
     }
 
     private Object anonymous(Options listener) {
-if (listeners.entrySet().stream().anyMatch(each -> each.getValue().equals(listener) && usesGoAuth(each.getKey()))) {
-var _ = listener.flag("listener_allow_anonymous");
-if (listener.flag("allow_anonymous").or(() -> conf.general().flag("allow_anonymous")).orElse(false)) { plan.findings().changed("setting", "allow_anonymous", "is false with mosquitto-go-auth, which denies anonymous clients every topic"); }
-return false;
-}
+        if (listeners.entrySet().stream()
+                .anyMatch(each -> each.getValue().equals(listener) && usesGoAuth(each.getKey()))) {
+            var _ = listener.flag("listener_allow_anonymous");
+            if (listener.flag("allow_anonymous")
+                    .or(() -> conf.general().flag("allow_anonymous"))
+                    .orElse(false)) {
+                plan.findings()
+                        .changed(
+                                "setting",
+                                "allow_anonymous",
+                                "is false with mosquitto-go-auth, which denies anonymous clients every topic");
+            }
+            return false;
+        }
         Optional<Boolean> given =
                 Stream.of(
                                 listener.flag("listener_allow_anonymous"),
@@ -223,7 +268,8 @@ return false;
                             generator.andThen(
                                     each -> new GeneratedFile(prefix + each.name(), each.text())));
             plan.files().put(common ? globalKey : "listeners." + name + "." + listenerKey, file);
-            if (!common && kind == Kind.PASSWORDS) { reportOwnPasswords(name);
+            if (!common && kind == Kind.PASSWORDS) {
+                reportOwnPasswords(name);
             }
             if (!common && kind == Kind.ACL && !trustsNames(name)) {
                 plan.settings().put("listeners." + name + ".acl.storedAllowRules", true);
@@ -241,9 +287,13 @@ return false;
     private GeneratedFile users(List<SecuritySource> chain) {
         Map<String, String> hashes = new LinkedHashMap<>();
         for (SecuritySource source : chain) {
-            GoAuthPlugin goAuth = source.goAuth(); Map<String, String> known = goAuth != null ? goAuth.hashes(source.file()) : source.kind() == Kind.DYNAMIC
-                            ? dynamic(source).hashes()
-                            : Passwords.read(source.file(), plan.findings());
+            GoAuthPlugin goAuth = source.goAuth();
+            Map<String, String> known =
+                    goAuth != null
+                            ? goAuth.hashes(source.file())
+                            : source.kind() == Kind.DYNAMIC
+                                    ? dynamic(source).hashes()
+                                    : Passwords.read(source.file(), plan.findings());
             known.forEach(hashes::putIfAbsent);
         }
         hashes.values().removeIf(String::isEmpty);
@@ -255,7 +305,12 @@ return false;
     private GeneratedFile acl(List<SecuritySource> chain) {
         AclYaml acl = new AclYaml(plan, true);
         for (SecuritySource source : chain) {
-            GoAuthPlugin goAuth = source.goAuth(); if (goAuth != null) { goAuth.rules(source.file(), conf).forEach(acl::add); return acl.toFile(); } if (source.kind() == Kind.ACL) {
+            GoAuthPlugin goAuth = source.goAuth();
+            if (goAuth != null) {
+                goAuth.rules(source.file(), conf).forEach(acl::add);
+                return acl.toFile();
+            }
+            if (source.kind() == Kind.ACL) {
                 // An acl_file never defers, so later sources are not consulted.
                 AclFileRules rules = new AclFileRules(source.file(), is21, plan.findings());
                 Optional<GeneratedFile> copy = rules.copy();

@@ -1,19 +1,23 @@
 package io.carillon.api.cli.importer.mosquitto;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.SourceFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A file or plugin that authenticates or authorizes clients.
+/**
+ * A file or plugin that authenticates or authorizes clients.
  *
- * @param goAuth the plugin that it belongs to, or null */ record SecuritySource(Kind kind, Path file, @Nullable GoAuthPlugin goAuth) {
-SecuritySource(Kind kind, Path file) { this(kind, file, null); }
+ * @param goAuth the plugin that it belongs to, or null
+ */
+record SecuritySource(Kind kind, Path file, @Nullable GoAuthPlugin goAuth) {
+    SecuritySource(Kind kind, Path file) {
+        this(kind, file, null);
+    }
 
     /** {@code UNKNOWN} is a plugin without a file that the importer reads. */
     enum Kind {
@@ -52,9 +56,16 @@ SecuritySource(Kind kind, Path file) { this(kind, file, null); }
                             name -> sources.add(new SecuritySource(Kind.ACL, conf.require(name))));
         }
         if (sources.stream().anyMatch(each -> each.goAuth == null && each.kind != Kind.PASSWORDS)) {
-sources.stream().flatMap(each -> Stream.ofNullable(each.goAuth)).forEach(goAuth -> plan.restrictions().refuse(goAuth.plugin().line().key(), "mosquitto-go-auth together with acl_file or another plugin on one listener is not supported"));
-}
-return sources;
+            sources.stream()
+                    .flatMap(each -> Stream.ofNullable(each.goAuth))
+                    .forEach(
+                            goAuth ->
+                                    plan.restrictions()
+                                            .refuse(
+                                                    goAuth.plugin().line().key(),
+                                                    "mosquitto-go-auth together with acl_file or another plugin on one listener is not supported"));
+        }
+        return sources;
     }
 
     /** A plugin that no listener uses was probably meant to protect one. */
@@ -84,8 +95,7 @@ return sources;
                 .replaceFirst("^(?:.*[/\\\\])?mosquitto_(\\w+)\\.(?:so|dll|dylib)$", "$1");
     }
 
-    private static List<SecuritySource> of(
-            ConfFile.Plugin plugin, ConfFile conf, ImportPlan plan) {
+    private static List<SecuritySource> of(ConfFile.Plugin plugin, ConfFile conf, ImportPlan plan) {
         if (isHarmless(plugin)) {
             plan.findings()
                     .leftOut(
@@ -96,8 +106,18 @@ return sources;
         }
         GoAuthPlugin goAuth = new GoAuthPlugin(plugin, plan);
         if (goAuth.isGoAuth()) {
-// Listeners that repeat the same options share one translation.
-return conf.plugins().stream().filter(other -> other.path().equals(plugin.path()) && other.values().equals(plugin.values())).map(first -> new GoAuthPlugin(first, plan)).findFirst().orElse(goAuth).translate(conf); } return List.of(
+            // Listeners that repeat the same options share one translation.
+            return conf.plugins().stream()
+                    .filter(
+                            other ->
+                                    other.path().equals(plugin.path())
+                                            && other.values().equals(plugin.values()))
+                    .map(first -> new GoAuthPlugin(first, plan))
+                    .findFirst()
+                    .orElse(goAuth)
+                    .translate(conf);
+        }
+        return List.of(
                 switch (library(plugin)) {
                     case "dynamic_security" ->
                             new SecuritySource(
