@@ -22,6 +22,8 @@ final class Allocation {
     final long usedBytes;
     final long limitBytes;
     final long reservedBytes;
+    final long sharesBytes;
+    private final List<ShardUsage> shards;
 
     /** Unprotected queues and whole streams, the smallest first. */
     private final List<Debt> droppable = new ArrayList<>();
@@ -33,6 +35,8 @@ final class Allocation {
 
     Allocation(Volume volume, List<ShardUsage> shards) {
         this.volume = volume;
+        this.shards = shards;
+        sharesBytes = sum(shards, ShardUsage::sharesBytes);
         countedBytes = sum(shards, ShardUsage::bytes);
         usedBytes = sum(shards, ShardUsage::storedBytes);
         reservedBytes = sum(shards, ShardUsage::reservedBytes);
@@ -40,10 +44,14 @@ final class Allocation {
                 volume.limit(
                         usedBytes,
                         Math.round(sum(shards, ShardUsage::peakBytes) * density()),
-                        sum(shards, ShardUsage::sharesBytes));
+                        sharesBytes);
         shards.forEach(shard -> shard.debts().forEach(debt -> add(debt.onDisk())));
         streams.forEach((key, bytes) -> droppable.add(new Debt(Kind.STREAM, key, 1, bytes, 0)));
         droppable.sort(Comparator.comparingLong(Debt::averageBytes));
+    }
+
+    Allocation ignoringFreeSpace() {
+        return new Allocation(volume.with(Allowance.UNLIMITED), shards);
     }
 
     private void add(Debt debt) {

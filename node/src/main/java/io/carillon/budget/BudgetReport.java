@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a node sends to the others: its disk, and the borrowers of the shards that it leads. The
- * fields that 0.2.0 lacks follow at the end, where it ignores them.
+ * fields that an earlier release lacks follow at the end, where it ignores them.
  *
  * @param volume null from 0.2.0, whose budget shrinks when other files take space
  */
@@ -48,7 +48,7 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
                         .putNumber(debt.storedBytes());
             }
         }
-        return out.toBytes();
+        return out.putFlag(disk.allowance().capped()).putNumber(disk.allowance().bytes()).toBytes();
     }
 
     /**
@@ -69,9 +69,11 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
         if (in.atEnd()) {
             return new BudgetReport(null, shards);
         }
-        Volume volume = new Volume(budgetBytes, storeBytes, size(in), in.getFlag());
+        long ceilingBytes = size(in);
+        boolean configured = in.getFlag();
         shards.replaceAll(usage -> completed(usage, in));
-        return new BudgetReport(volume, shards);
+        Allowance allowance = in.atEnd() ? Allowance.UNLIMITED : new Allowance(in.getFlag(), size(in));
+        return new BudgetReport(new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance), shards);
     }
 
     private static List<Debt> debts(FieldReader in) {

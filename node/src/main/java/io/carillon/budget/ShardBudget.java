@@ -6,19 +6,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The limits of one shard's borrowers. A volume that is smaller than those of a quorum fills up
- * instead of causing deletions, unless its budget is configured.
+ * The limits of one shard's borrowers. A volume that is smaller or fuller than those of a quorum
+ * fills up instead of causing deletions. Only a configured budget applies without a quorum.
  */
 public final class ShardBudget {
     private static final Comparator<Outlook> BY_FILL = Comparator.comparingDouble(Outlook::fill);
 
     private final List<Allocation> volumes;
+    private final List<Allocation> configured;
     private final int replicas;
     private final List<ShardUsage> cluster;
 
     /** Replicas without a volume in the list count as having space. */
     ShardBudget(List<Allocation> volumes, int replicas, List<ShardUsage> cluster) {
         this.volumes = volumes;
+        this.configured = volumes.stream().filter(each -> each.volume.configured()).map(Allocation::ignoringFreeSpace).toList();
         this.replicas = replicas;
         this.cluster = cluster;
     }
@@ -53,8 +55,7 @@ public final class ShardBudget {
                         .skip(Math.max(0, replicas - 1) / 2)
                         .findFirst()
                         .orElse(Outlook.SAFE);
-        return volumes.stream()
-                .filter(each -> each.volume.configured())
+        return configured.stream()
                 .map(outlook)
                 .filter(each -> each.fill() > ofQuorum.fill())
                 .max(BY_FILL)

@@ -1,15 +1,14 @@
 package io.carillon.budget;
 
 /**
- * The disk of one node. Its limits ignore free space, so that other programs, backups and files
- * that await compaction never cause a deletion.
+ * The disk of one node. Only its allowance depends on free space.
  *
  * @param budgetBytes what borrowers may use of it
  * @param storeBytes the size of the store's files
  * @param ceilingBytes what borrowers may use including their guaranteed shares
  * @param configured whether the operator chose the budget; a quorum cannot overrule it then
  */
-public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boolean configured) {
+public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boolean configured, Allowance allowance) {
     /** The configured budget that stands for half of the volume. */
     public static final long AUTO = -1;
 
@@ -24,7 +23,11 @@ public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boole
                         ? usable / 5 * 3
                         : usable - Math.min(usable / 4, HEADROOM_BYTES_MAX);
         long budget = Math.min(configured == AUTO ? totalBytes / 2 : configured, ceiling);
-        return new Volume(budget, storeBytes, ceiling, budget == configured);
+        return new Volume(budget, storeBytes, ceiling, budget == configured, Allowance.UNLIMITED);
+    }
+
+    public Volume with(Allowance other) {
+        return new Volume(budgetBytes, storeBytes, ceilingBytes, configured, other);
     }
 
     /**
@@ -36,8 +39,8 @@ public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boole
     long limit(long borrowedBytes, long peakBytes, long sharesBytes) {
         long stored = storeBytes > budgetBytes ? Math.max(peakBytes, borrowedBytes) : borrowedBytes;
         long limit = stretched(budgetBytes, stored);
-        return Math.clamp(
-                stretched(ceilingBytes, stored + sharesBytes) - sharesBytes, limit / 4, limit);
+        long besideShares = stretched(ceilingBytes, stored + sharesBytes) - sharesBytes;
+        return Math.min(Math.clamp(besideShares, limit / 4, limit), allowance.limit(borrowedBytes));
     }
 
     /** Borrowers cannot take more space than the whole store, whatever their estimates say. */

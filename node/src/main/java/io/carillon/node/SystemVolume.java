@@ -44,6 +44,11 @@ record SystemVolume(RocksStore store, FileStore disk) implements DataVolume {
     }
 
     @Override
+    public long pinnedBytes() throws IOException {
+        return new StoreFiles(path()).linkedBytes();
+    }
+
+    @Override
     public void requireFeatureLevel(int level) {
         store.requireFeatureLevel(level);
     }

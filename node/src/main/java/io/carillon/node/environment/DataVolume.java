@@ -15,6 +15,9 @@ public interface DataVolume {
 
     long freeBytes() throws IOException;
 
+    /** The size of the store's files that a backup shares through hard links. */
+    long pinnedBytes() throws IOException;
+
     /** Keeps releases below the level from opening the store. */
     void requireFeatureLevel(int level);
 

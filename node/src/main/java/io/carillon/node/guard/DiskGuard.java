@@ -1,5 +1,6 @@
 package io.carillon.node.guard;
 
+import io.carillon.budget.FreeSpaceLimit;
 import io.carillon.budget.Volume;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.StorageKeys;
@@ -35,7 +36,7 @@ public final class DiskGuard implements AutoCloseable {
     private final DataVolume disk;
     private final long freeBytesMin;
     private final boolean freeMinGiven;
-    private final UsableCapacity capacity;
+    private final FreeSpaceLimit limit;
     private final long totalBytes;
     private final long budgetBytes;
     private final Store store;
@@ -62,10 +63,11 @@ public final class DiskGuard implements AutoCloseable {
         this.budgetBytes = config.get(StorageKeys.QUEUE_BUDGET);
         this.store = store;
         this.freeMinGiven = config.isGiven(StorageKeys.DISK_FREE_MIN);
-        this.capacity = new UsableCapacity(disk);
         this.totalBytes = disk.totalBytes();
         this.shards = shards;
         this.readiness = readiness;
+        this.limit = new FreeSpaceLimit(sample());
+        deleteCapacityFile();
         measureBudget(); // before the first message arrives
         this.timer = environment.startTimer("disk-guard");
         this.checks =
@@ -125,16 +127,25 @@ public final class DiskGuard implements AutoCloseable {
         }
     }
 
+    /** After a rollback, 0.3.0 would cut queues back to the outdated size in this file. */
+    private void deleteCapacityFile() {
+        try {
+            disk.delete("capacity");
+        } catch (IOException _) {
+            // Only 0.3.0 creates it.
+        }
+    }
+
+    private FreeSpaceLimit.Sample sample() throws IOException {
+        long spareBytes = disk.freeBytes() - freeBytesMin();
+        return shards.diskSpace().budget().sample(spareBytes, store.diskBytes(), disk.pinnedBytes());
+    }
+
     private void measureBudget() {
         try {
-            long storeBytes = store.diskBytes();
-            long size =
-                    budgetBytes == Volume.AUTO
-                            ? capacity.sample(storeBytes, freeBytesMin())
-                            : disk.totalBytes();
-            shards.diskSpace()
-                    .budget()
-                    .setVolume(Volume.of(budgetBytes, size, freeBytesMin, storeBytes));
+            FreeSpaceLimit.Sample now = sample();
+            Volume volume = Volume.of(budgetBytes, disk.totalBytes(), freeBytesMin, now.storeBytes());
+            shards.diskSpace().budget().setVolume(volume.with(limit.update(now, INTERVAL_MILLIS)));
         } catch (IOException | StorageException e) {
             LOG.warn(
                     "cannot measure the store, so the disk budget stays as it is: {}",

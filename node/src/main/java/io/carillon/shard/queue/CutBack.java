@@ -178,7 +178,7 @@ final class CutBack implements NamedTask {
         if (Math.abs(shard.now() - loggedMillis) >= LOG_MILLIS) {
             loggedMillis = shard.now();
             LOG.warn(
-                    "the disk budget (storage.queueBudget) is used up: dropping the oldest messages of client {};"
+                    "the disk budget (storage.queueBudget, limited by free space) is used up: dropping the oldest messages of client {};"
                             + " reconnect it, delete its session or add disk space",
                     queue.clientId());
         }

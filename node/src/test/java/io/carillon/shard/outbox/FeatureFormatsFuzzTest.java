@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.budget.Allowance;
 import io.carillon.budget.BudgetReport;
 import io.carillon.budget.Debt;
 import io.carillon.budget.ShardUsage;
@@ -50,7 +51,7 @@ class FeatureFormatsFuzzTest {
                 new FormerFilters(Map.of("a/#", List.of(new AccessPeriod("a/b", 1, 2)))).encode(),
                 new JobFailures(1, 2, true, "why").encode(),
                 new BudgetReport(
-                                new Volume(1, 2, 3, true),
+                                new Volume(1, 2, 3, true, new Allowance(false, 4)),
                                 List.of(
                                         new ShardUsage(
                                                 4,
@@ -99,7 +100,7 @@ class FeatureFormatsFuzzTest {
         }
         BudgetReport own =
                 report.volume() == null
-                        ? new BudgetReport(new Volume(1, 2, 3, false), report.shards())
+                        ? new BudgetReport(new Volume(1, 2, 3, false, Allowance.UNLIMITED), report.shards())
                         : report;
         assertEquals(own, BudgetReport.decode(own.encode()));
     }

@@ -7,7 +7,7 @@ import io.carillon.simulation.Testbed;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The automatic budget allows for the files that were there first, and for no later ones. */
+/** The budget allows for other files on the volume. */
 class SharedVolumeTest {
     private static final double GIB = 1 << 30;
 
@@ -32,13 +32,12 @@ class SharedVolumeTest {
     }
 
     @Test
-    void theBudgetFitsTheFreeSpaceAndOnlyGrows() {
-        double initial = budgetWith(56);
-        assertTrue(initial > 4 && initial < 6, "GiB of 8 free: " + initial);
-        assertEquals(initial, budgetWith(63), 0.1);
+    void theBudgetFollowsTheFreeSpace() {
+        assertEquals(5.8, budgetWith(56), 0.1);
+        assertEquals(0.56, budgetWith(63), 0.1);
         nodes.crash(0);
         nodes.restart(0);
-        assertEquals(initial, budgetWith(63), 0.1);
+        assertEquals(0.56, budgetWith(63), 0.1);
         assertEquals(32, budgetWith(10));
     }
 }

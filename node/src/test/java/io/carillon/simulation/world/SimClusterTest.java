@@ -252,6 +252,19 @@ class SimClusterTest {
     }
 
     @Test
+    void equallySlowDisksKeepTheirLeaders() {
+        List<SimNode> nodes = three();
+        world.pass(30_000);
+        SimNode leader = nodes.get(cluster.leaderOf(0));
+        Probe client = new Probe(leader, "c", null);
+        nodes.forEach(node -> node.disk().syncDelay(600));
+        for (int i = 0; i < 30; i++) {
+            assertFalse(client.retain("a").isError());
+            assertTrue(leader.leads(0));
+        }
+    }
+
+    @Test
     void aCorruptStoreIsRebuiltOnlyFromAHealthyQuorum() {
         List<SimNode> nodes = three();
         SimNode node = nodes.getFirst();

@@ -46,6 +46,11 @@ final class SimVolume implements DataVolume, RequestStore {
     }
 
     @Override
+    public long pinnedBytes() {
+        return 0;
+    }
+
+    @Override
     public void requireFeatureLevel(int level) {
         // No older release runs here.
     }

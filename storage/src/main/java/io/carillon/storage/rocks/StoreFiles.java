@@ -4,12 +4,15 @@ import io.carillon.storage.FileTree;
 import io.carillon.storage.PrivateFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** The file operations with which a node recovers from a failed or corrupt store. They block. */
+/** Operations on the files of a store, which may have failed or be corrupt. They block. */
 public final class StoreFiles {
     /** Holds corrupt stores, numbered from 1, until their data is rebuilt. */
     public static final String QUARANTINE = "corrupt";
@@ -46,6 +49,26 @@ public final class StoreFiles {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** The size of the table files that have another hard link, as a backup makes. */
+    public long linkedBytes() throws IOException {
+        if (!directory.db().getFileSystem().supportedFileAttributeViews().contains("unix")) {
+            return 0;
+        }
+        long bytes = 0;
+        try (DirectoryStream<Path> tables = Files.newDirectoryStream(directory.db(), "*.sst")) {
+            for (Path table : tables) {
+                try {
+                    bytes += (int) Files.getAttribute(table, "unix:nlink") > 1 ? Files.size(table) : 0;
+                } catch (NoSuchFileException _) {
+                    // Compacted since it was listed.
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw new IOException(e);
+        }
+        return bytes;
     }
 
     /** Moves the closed store aside, so that the next start creates an empty one. */

@@ -1,0 +1,132 @@
+package io.carillon.budget;
+
+/**
+ * Stops borrowers before the volume is full. Once free space is low, the store may grow by half of
+ * what is left; the other half is for compactions and everybody else. The resulting cap is never
+ * below what is already borrowed, so other files delete nothing until a shortage has lasted. On one
+ * thread.
+ */
+public final class FreeSpaceLimit {
+    private static final long LOW_BYTES_MIN = 256L << 20;
+    private static final long LOW_BYTES_MAX = 8L << 30;
+    private static final long LASTING_MILLIS = 5 * 60_000;
+
+    /** What logs and compactions need on a tight volume. */
+    private static final long WORKING_BYTES = 64L << 20;
+
+    /** Keeps rounding errors from causing a cut. */
+    private static final long GROWTH_BYTES_MIN = 1 << 20;
+
+    /** Messages that a backup pins are dropped only for new data of a sixteenth of their size. */
+    private static final int PINNED_DIVISOR = 16;
+
+    private Sample last;
+    private Allowance allowance = Allowance.UNLIMITED;
+
+    /** Falls no faster than the store, because reports are missing at a start and in a failover. */
+    private long borrowedBytes;
+
+    /** The store's growth since free space became low. */
+    private long grownBytes;
+
+    /** The growth at which the store has used its half. */
+    private long grownBytesMax = Long.MAX_VALUE;
+
+    private long shortMillis;
+
+    /**
+     * One measurement.
+     *
+     * @param spareBytes the free space above the reserve; negative while messages are rejected
+     * @param pinnedBytes the part of the store that a backup shares, so deleting it frees nothing
+     * @param sharesBytes the guaranteed shares of the queues that borrow
+     */
+    public record Sample(
+            long spareBytes,
+            long storeBytes,
+            long pinnedBytes,
+            long borrowedBytes,
+            long sharesBytes) {
+        long unpinnedBytes() {
+            return Math.max(0, storeBytes - pinnedBytes);
+        }
+
+        /** The space that exists for the store. */
+        long spaceBytes() {
+            return unpinnedBytes() + spareBytes;
+        }
+
+        /** The most that stays borrowed when the pinned messages, which are the oldest, go. */
+        long unpinnedLoanBytes() {
+            return Math.max(0, unpinnedBytes() - sharesBytes);
+        }
+
+        long lowBytes() {
+            return Math.max(
+                    Math.clamp(spaceBytes() / 2, LOW_BYTES_MIN, LOW_BYTES_MAX), pinnedBytes / 4);
+        }
+    }
+
+    public FreeSpaceLimit(Sample first) {
+        last = first;
+        borrowedBytes = first.storeBytes();
+    }
+
+    /** Takes a measurement, so many milliseconds after the last. */
+    public Allowance update(Sample now, long millis) {
+        long limit = allowance.limit(borrowedBytes);
+        track(now);
+        limit = Math.min(limit, limitInLastingShortage(now, millis));
+        long spare = now.spareBytes();
+        // Compactions make the store's size oscillate, so a cap is lifted only with a margin.
+        if (spare > (allowance.capped() ? 3 : 1) * grownBytes) {
+            long growth = Math.max(spare - now.lowBytes() / 2, (spare - grownBytes) / 2);
+            grownBytesMax = grownBytes + growth;
+            allowance = new Allowance(false, Math.max(GROWTH_BYTES_MIN, growth));
+            return allowance;
+        }
+        if (grownBytes > Math.max(grownBytesMax, now.pinnedBytes() / PINNED_DIVISOR)
+                && now.pinnedBytes() > 0 && now.borrowedBytes() > now.unpinnedLoanBytes()) {
+            limit = Math.clamp(now.unpinnedLoanBytes() - WORKING_BYTES, 0, limit);
+        }
+        if (spare > 0) {
+            // The lower bound spares small borrowers when other data fills the store.
+            limit = Math.clamp(limit, spare / 4, borrowedBytes + spare / 2);
+        }
+        allowance = new Allowance(true, limit);
+        return allowance;
+    }
+
+    private void track(Sample now) {
+        long shrunk = Math.max(0, last.storeBytes() - now.storeBytes());
+        borrowedBytes = Math.max(now.borrowedBytes(), borrowedBytes - shrunk);
+        // Deleting a backup unpins files, which is no growth.
+        long unpinned =
+                Math.max(
+                        0,
+                        Math.min(
+                                last.pinnedBytes() - now.pinnedBytes(),
+                                now.spaceBytes() - last.spaceBytes()));
+        long growth = now.unpinnedBytes() - last.unpinnedBytes() - unpinned;
+        grownBytes = now.spareBytes() < now.lowBytes() ? Math.max(0, grownBytes + growth) : 0;
+        last = now;
+    }
+
+    /** Takes back enough to accept messages again, unless even that would not help. */
+    private long limitInLastingShortage(Sample now, long millis) {
+        long shortBytes = Math.clamp(now.spaceBytes() / 4, 0, WORKING_BYTES);
+        shortMillis = now.spareBytes() < shortBytes ? shortMillis + millis : 0;
+        if (shortMillis < LASTING_MILLIS) {
+            return Long.MAX_VALUE;
+        }
+        shortMillis = 0;
+        long missing = 2 * shortBytes - now.spareBytes();
+        long kept = Math.min(borrowedBytes, now.unpinnedLoanBytes()) - missing;
+        if (kept <= now.pinnedBytes() / PINNED_DIVISOR || now.borrowedBytes() < missing) {
+            return Long.MAX_VALUE;
+        }
+        borrowedBytes = kept;
+        grownBytes = 2 * shortBytes + missing; // keeps the cap until the space has returned
+        return kept;
+    }
+}

@@ -1,0 +1,119 @@
+package io.carillon.simulation.random;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
+import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.world.SimNode;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Other files take the space that an offline session or a stream would have borrowed. */
+class FreeSpaceTest {
+    private static final int IMAGE_BYTES = 250_000;
+    private static final long RESERVE_BYTES = 64 << 20;
+
+    private RunContext run;
+    private Client camera;
+    private Client archive;
+
+    @ParameterizedTest
+    @CsvSource({"1, queue, auto", "1, stream, 1GiB", "3, stream, auto"})
+    void theBorrowerIsCutBackBeforeAnyoneIsRejected(int nodes, String borrower, String budget) {
+        start(nodes, borrower, budget);
+        int backlog = run.messages.size();
+        run.nodes.forEach(node -> leave(node, 16 << 20));
+        for (int image = 0; image < 100; image++) {
+            upload(1, 500);
+            for (SimNode node : run.nodes) {
+                assertTrue(node.core().shards().diskSpace().hasRoom(), node + " at image " + image);
+            }
+        }
+        List<Published> kept = read();
+        assertTrue(kept.size() > backlog, "kept: " + kept.size());
+        assertEquals(run.messages.subList(run.messages.size() - kept.size(), run.messages.size()), kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, queue", "3, stream"})
+    void aBriefShortageDeletesNothing(int nodes, String borrower) {
+        start(nodes, borrower, "auto");
+        run.nodes.forEach(node -> leave(node, 16 << 20));
+        upload(8, 500);
+        run.nodes.forEach(node -> leave(node, -1 << 20));
+        run.world.pass(30_000);
+        run.nodes.getFirst().crash();
+        run.nodes.getFirst().start();
+        run.world.pass(30_000);
+        run.nodes.forEach(node -> node.disk().foreignBytes(0));
+        run.world.pass(3_000);
+        upload(8, 500);
+        assertEquals(run.messages, read());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto", "1GiB"})
+    void oneFullVolumeOfThreeDeletesNothing(String budget) {
+        start(3, "stream", budget);
+        leave(run.nodes.getFirst(), 4 << 20);
+        upload(30, 500);
+        assertFalse(run.nodes.getFirst().core().shards().diskSpace().hasRoom());
+        assertEquals(run.messages, read());
+    }
+
+    private void start(int nodes, String borrower, String budget) {
+        boolean queue = borrower.equals("queue");
+        run = new RunContext(Plan.of(1, new Plan.Size(nodes, 2)).with(List.of(), List.of()), false);
+        run.settings.set("node.initialFeatureLevel", FeatureLevel.LATEST);
+        run.settings.set("storage.queueBudget", budget);
+        run.settings.set("storage.diskFreeMin", RESERVE_BYTES);
+        if (!queue) {
+            run.settings.set("streams.images.filter", "images");
+        }
+        for (int node = 0; node < nodes; node++) {
+            run.addNode().heapBytes(1L << 30);
+            run.nodes.getLast().disk().capacity(20L << 30);
+            run.nodes.getLast().start();
+        }
+        assertTrue(run.world.passUntil(60_000, () -> run.nodes.stream().allMatch(SimNode::isReady)));
+        Clients clients = new Clients(run);
+        camera = clients.observer("camera");
+        archive = clients.observer("archive").subscribe(queue ? "images" : "$stream/images@earliest/#", QoS.AT_LEAST_ONCE);
+        clients.all().forEach(Client::goOnline);
+        assertTrue(run.world.passUntil(60_000, clients::areServed));
+        archive.goOffline(Connection.End.DISCONNECT, Timeline.NEVER);
+        run.world.pass(1_000);
+        upload(queue ? 290 : 20, 1); // a queue borrows beyond 64 MiB
+        run.world.pass(3_000);
+    }
+
+    private static void leave(SimNode node, long spareBytes) {
+        node.disk().foreignBytes(node.disk().capacity() - node.disk().usedBytes() - RESERVE_BYTES - spareBytes);
+    }
+
+    private void upload(int images, int pauseMillis) {
+        for (int number = 0; number < images; number++) {
+            assertTrue(run.world.passUntil(30_000, camera::canPublish));
+            Published image = camera.publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
+            assertTrue(run.world.passUntil(30_000, image::isAcknowledged), image::toString);
+            run.world.pass(pauseMillis);
+        }
+    }
+
+    private List<Published> read() {
+        run.world.pass(3_000);
+        archive.goOnline();
+        assertTrue(run.world.passUntil(600_000, () -> archive.session().inbox.has(run.messages.getLast())));
+        return run.messages.stream().filter(archive.session().inbox::has).toList();
+    }
+}
