@@ -70,9 +70,9 @@ jobs:
         working-directory: helm/e2e
       - run: |
           docker build -f docker/Dockerfile -t carillon:current .
-          git archive 0279c897 | docker build -f docker/Dockerfile -t carillon:0279c897 -
+          git archive 2e44b00f | docker build -f docker/Dockerfile -t carillon:2e44b00f -
           kind create cluster --wait 5m
-          kind load docker-image carillon:current carillon:0279c897
+          kind load docker-image carillon:current carillon:2e44b00f
           kubectl --context kind-kind patch storageclass standard -p '{"allowVolumeExpansion": true}'
       - run: .ci/soak helm
         env:

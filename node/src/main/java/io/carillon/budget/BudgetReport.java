@@ -72,8 +72,10 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
         long ceilingBytes = size(in);
         boolean configured = in.getFlag();
         shards.replaceAll(usage -> completed(usage, in));
-        Allowance allowance = in.atEnd() ? Allowance.UNLIMITED : new Allowance(in.getFlag(), size(in));
-        return new BudgetReport(new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance), shards);
+        Allowance allowance =
+                in.atEnd() ? Allowance.UNLIMITED : new Allowance(in.getFlag(), size(in));
+        return new BudgetReport(
+                new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance), shards);
     }
 
     private static List<Debt> debts(FieldReader in) {

@@ -98,7 +98,12 @@ public final class DiskBudget {
 
     /** Completes a measurement of this node's volume with what is borrowed on it. */
     public FreeSpaceLimit.Sample sample(long spareBytes, long storeBytes, long pinnedBytes) {
-        return new FreeSpaceLimit.Sample(spareBytes, storeBytes, pinnedBytes, local(each -> each.usedBytes), local(each -> each.sharesBytes));
+        return new FreeSpaceLimit.Sample(
+                spareBytes,
+                storeBytes,
+                pinnedBytes,
+                local(each -> each.usedBytes),
+                local(each -> each.sharesBytes));
     }
 
     /** What may be borrowed on this node's volume. */

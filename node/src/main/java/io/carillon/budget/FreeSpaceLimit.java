@@ -86,7 +86,8 @@ public final class FreeSpaceLimit {
             return allowance;
         }
         if (grownBytes > Math.max(grownBytesMax, now.pinnedBytes() / PINNED_DIVISOR)
-                && now.pinnedBytes() > 0 && now.borrowedBytes() > now.unpinnedLoanBytes()) {
+                && now.pinnedBytes() > 0
+                && now.borrowedBytes() > now.unpinnedLoanBytes()) {
             limit = Math.clamp(now.unpinnedLoanBytes() - WORKING_BYTES, 0, limit);
         }
         if (spare > 0) {

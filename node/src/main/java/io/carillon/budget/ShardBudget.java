@@ -20,7 +20,11 @@ public final class ShardBudget {
     /** Replicas without a volume in the list count as having space. */
     ShardBudget(List<Allocation> volumes, int replicas, List<ShardUsage> cluster) {
         this.volumes = volumes;
-        this.configured = volumes.stream().filter(each -> each.volume.configured()).map(Allocation::ignoringFreeSpace).toList();
+        this.configured =
+                volumes.stream()
+                        .filter(each -> each.volume.configured())
+                        .map(Allocation::ignoringFreeSpace)
+                        .toList();
         this.replicas = replicas;
         this.cluster = cluster;
     }

@@ -8,7 +8,12 @@ package io.carillon.budget;
  * @param ceilingBytes what borrowers may use including their guaranteed shares
  * @param configured whether the operator chose the budget; a quorum cannot overrule it then
  */
-public record Volume(long budgetBytes, long storeBytes, long ceilingBytes, boolean configured, Allowance allowance) {
+public record Volume(
+        long budgetBytes,
+        long storeBytes,
+        long ceilingBytes,
+        boolean configured,
+        Allowance allowance) {
     /** The configured budget that stands for half of the volume. */
     public static final long AUTO = -1;
 

@@ -74,7 +74,8 @@ class ClusterBudgetTest {
 
     @Test
     void freeSpaceDecidesOnlyInAQuorum() {
-        DiskBudget.Node tight = node(Volume.of(2_000, 9_000, 0, 1 << 20).with(new Allowance(true, 100)));
+        DiskBudget.Node tight =
+                node(Volume.of(2_000, 9_000, 0, 1 << 20).with(new Allowance(true, 100)));
         assertEquals(1_000, queueLimit(tight, node(auto(1_000))));
         assertEquals(100, queueLimit(tight, tight));
         assertEquals(750, queueLimit(tight, node(auto(1_000).with(new Allowance(false, 50)))));
@@ -83,7 +84,8 @@ class ClusterBudgetTest {
     @Test
     void aReportWithoutAnAllowanceSetsNoCap() {
         byte[] report = new BudgetReport(auto(50).with(new Allowance(true, 1)), List.of()).encode();
-        assertEquals(auto(50), BudgetReport.decode(Arrays.copyOf(report, report.length - 2)).volume());
+        assertEquals(
+                auto(50), BudgetReport.decode(Arrays.copyOf(report, report.length - 2)).volume());
     }
 
     @Test

@@ -30,7 +30,12 @@ class FreeSpaceLimitTest {
     }
 
     private FreeSpaceLimit.Sample sample() {
-        return new FreeSpaceLimit.Sample(spare() << 20, (borrowed + otherRows) << 20, pinned << 20, reported ? borrowed << 20 : 0, 0);
+        return new FreeSpaceLimit.Sample(
+                spare() << 20,
+                (borrowed + otherRows) << 20,
+                pinned << 20,
+                reported ? borrowed << 20 : 0,
+                0);
     }
 
     private void pass(int seconds, long growthPerSecond) {

@@ -37,6 +37,7 @@ final class ArchiveMaker {
 
     private static void make(Archive archive, Path folder) throws IOException {
         try (Nodes nodes = archive.begin(folder)) {
+            nodes.cluster().tolerateStalls();
             nodes.launch();
             nodes.use(Nodes::awaitCalm);
             for (Part part : archive.parts()) {

@@ -46,7 +46,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
+    @EnumSource(names = {"SECOND", "FIFTH"})
     void aStandaloneNodeKeepsAllItsData(Release release) throws IOException {
         Archive standalone = new Archive(release, 1);
         try (Nodes nodes = standalone.unpack(folder)) {
@@ -65,10 +65,18 @@ final class FinalizeIT {
         storeAndRollBack(Release.latest());
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"THIRD", "FOURTH"})
     @Tag("soak")
-    void anOlderReleaseFindsAllThatWasStoredAtItsLevel() throws IOException {
-        storeAndRollBack(Release.THIRD);
+    void aStandaloneNodeAtALevelInBetweenKeepsAllItsData(Release release) throws IOException {
+        aStandaloneNodeKeepsAllItsData(release);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"THIRD", "FOURTH"})
+    @Tag("soak")
+    void anOlderReleaseFindsAllThatWasStoredAtItsLevel(Release release) throws IOException {
+        storeAndRollBack(release);
     }
 
     private void storeAndRollBack(Release release) throws IOException {
@@ -103,16 +111,11 @@ final class FinalizeIT {
         upgradeCluster(Release.latest());
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
     @Tag("soak")
-    void aClusterAtLevel2KeepsItsState() throws IOException {
-        upgradeCluster(Release.THIRD);
-    }
-
-    @Test
-    @Tag("soak")
-    void aClusterAtLevel1KeepsItsState() throws IOException {
-        upgradeCluster(Release.SECOND);
+    void aClusterAtAnOlderLevelKeepsItsState(Release release) throws IOException {
+        upgradeCluster(release);
     }
 
     private void upgradeCluster(Release release) throws IOException {
@@ -182,6 +185,10 @@ final class FinalizeIT {
                         new UndoHistory(),
                         new WithheldMessages(),
                         new StreamHistory(),
+                        new GrownPartitions(),
+                        new StreamConsumers(),
+                        new ClientAttributes(),
+                        new ClientCertificates(),
                         new UnfinishedReplay(),
                         new FullSink(),
                         new DelayedPublishes(),

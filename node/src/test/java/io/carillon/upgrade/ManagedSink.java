@@ -17,9 +17,13 @@ final class ManagedSink implements Part {
 
     /** Creates a paused sink for {@code managed/sink/NAME}. */
     static void create(Nodes nodes, String name, int capacity) {
+        create(nodes, name, "managed/sink/" + name, capacity);
+    }
+
+    static void create(Nodes nodes, String name, String topics, int capacity) {
         nodes.command(
                 "sink create " + name,
-                "--set=topics=managed/sink/" + name,
+                "--set=topics=" + topics,
                 "--set=queue.maxMessages=" + capacity,
                 "--set=http.array=true",
                 "--set=http.body=${payload}",

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Release.class)
 @Tag("cluster")
 final class StoredDataIT {
+    private static final Set<String> ARCHIVED_KINDS = new TreeSet<>();
+
     @TempDir Path folder;
 
     private final Map<Archive, Nodes> nodes = new LinkedHashMap<>();
@@ -36,6 +39,15 @@ final class StoredDataIT {
 
     StoredDataIT(Release release) {
         this.release = release;
+    }
+
+    @BeforeAll
+    static void readArchives(@TempDir Path archives) throws IOException {
+        for (Path dataDir : Archive.unpackAll(archives)) {
+            try (StoredRows rows = new StoredRows(dataDir)) {
+                ARCHIVED_KINDS.addAll(rows.kinds());
+            }
+        }
     }
 
     /** The nodes of a release's archives start at once: most of that is waiting for each other. */
@@ -87,11 +99,7 @@ final class StoredDataIT {
                 }
             }
         }
-        for (Path dataDir : Archive.unpackAll(folder.resolve("archives"))) {
-            try (StoredRows rows = new StoredRows(dataDir)) {
-                unknown.removeAll(rows.kinds());
-            }
-        }
+        unknown.removeAll(ARCHIVED_KINDS);
         assertEquals(Set.of(), unknown, Archive.ADVICE);
     }
 

@@ -27,6 +27,8 @@ final class StoredRowsTest {
     /** Stored only in states that no part brings about. */
     private static final Set<String> NOT_REACHED =
             Set.of(
+                    "Ban.exemptsAdmins", // in a ban by the operate role
+                    "InboundRow.fromBackup", // after a restore
                     "JobFailures.deadReason", // while the dead-letter queue is full
                     "PendingMessage.picks", // while the outbox publishes the message
                     "StreamCursor.gap", // until an overtaken reader's next message
@@ -34,13 +36,7 @@ final class StoredRowsTest {
                     "Unordered.scanSeq");
 
     /** No release writes these yet. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED =
-            Set.of(
-                    "Ban.exemptsAdmins",
-                    "InboundRow.fromBackup",
-                    "StreamCursor.scope",
-                    "StreamCursor.startedMillis",
-                    "SubscriptionRow.access");
+    private static final Set<String> UNRELEASED = Set.of();
 
     private static final int SHARDS = 16;
 

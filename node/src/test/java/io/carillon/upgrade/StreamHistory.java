@@ -104,7 +104,7 @@ final class StreamHistory implements Part {
                 replayed.packetId());
     }
 
-    private static void create(Nodes nodes, String arguments) {
+    static void create(Nodes nodes, String arguments) {
         nodes.command("stream create --set maxAge=36500d --set maxBytes=16MiB " + arguments);
     }
 

@@ -138,13 +138,16 @@ public final class DiskGuard implements AutoCloseable {
 
     private FreeSpaceLimit.Sample sample() throws IOException {
         long spareBytes = disk.freeBytes() - freeBytesMin();
-        return shards.diskSpace().budget().sample(spareBytes, store.diskBytes(), disk.pinnedBytes());
+        return shards.diskSpace()
+                .budget()
+                .sample(spareBytes, store.diskBytes(), disk.pinnedBytes());
     }
 
     private void measureBudget() {
         try {
             FreeSpaceLimit.Sample now = sample();
-            Volume volume = Volume.of(budgetBytes, disk.totalBytes(), freeBytesMin, now.storeBytes());
+            Volume volume =
+                    Volume.of(budgetBytes, disk.totalBytes(), freeBytesMin, now.storeBytes());
             shards.diskSpace().budget().setVolume(volume.with(limit.update(now, INTERVAL_MILLIS)));
         } catch (IOException | StorageException e) {
             LOG.warn(

@@ -100,7 +100,8 @@ class FeatureFormatsFuzzTest {
         }
         BudgetReport own =
                 report.volume() == null
-                        ? new BudgetReport(new Volume(1, 2, 3, false, Allowance.UNLIMITED), report.shards())
+                        ? new BudgetReport(
+                                new Volume(1, 2, 3, false, Allowance.UNLIMITED), report.shards())
                         : report;
         assertEquals(own, BudgetReport.decode(own.encode()));
     }

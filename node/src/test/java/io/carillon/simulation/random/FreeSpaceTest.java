@@ -41,7 +41,8 @@ class FreeSpaceTest {
         }
         List<Published> kept = read();
         assertTrue(kept.size() > backlog, "kept: " + kept.size());
-        assertEquals(run.messages.subList(run.messages.size() - kept.size(), run.messages.size()), kept);
+        assertEquals(
+                run.messages.subList(run.messages.size() - kept.size(), run.messages.size()), kept);
     }
 
     @ParameterizedTest
@@ -85,10 +86,14 @@ class FreeSpaceTest {
             run.nodes.getLast().disk().capacity(20L << 30);
             run.nodes.getLast().start();
         }
-        assertTrue(run.world.passUntil(60_000, () -> run.nodes.stream().allMatch(SimNode::isReady)));
+        assertTrue(
+                run.world.passUntil(60_000, () -> run.nodes.stream().allMatch(SimNode::isReady)));
         Clients clients = new Clients(run);
         camera = clients.observer("camera");
-        archive = clients.observer("archive").subscribe(queue ? "images" : "$stream/images@earliest/#", QoS.AT_LEAST_ONCE);
+        archive =
+                clients.observer("archive")
+                        .subscribe(
+                                queue ? "images" : "$stream/images@earliest/#", QoS.AT_LEAST_ONCE);
         clients.all().forEach(Client::goOnline);
         assertTrue(run.world.passUntil(60_000, clients::areServed));
         archive.goOffline(Connection.End.DISCONNECT, Timeline.NEVER);
@@ -98,13 +103,19 @@ class FreeSpaceTest {
     }
 
     private static void leave(SimNode node, long spareBytes) {
-        node.disk().foreignBytes(node.disk().capacity() - node.disk().usedBytes() - RESERVE_BYTES - spareBytes);
+        node.disk()
+                .foreignBytes(
+                        node.disk().capacity()
+                                - node.disk().usedBytes()
+                                - RESERVE_BYTES
+                                - spareBytes);
     }
 
     private void upload(int images, int pauseMillis) {
         for (int number = 0; number < images; number++) {
             assertTrue(run.world.passUntil(30_000, camera::canPublish));
-            Published image = camera.publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
+            Published image =
+                    camera.publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
             assertTrue(run.world.passUntil(30_000, image::isAcknowledged), image::toString);
             run.world.pass(pauseMillis);
         }
@@ -113,7 +124,9 @@ class FreeSpaceTest {
     private List<Published> read() {
         run.world.pass(3_000);
         archive.goOnline();
-        assertTrue(run.world.passUntil(600_000, () -> archive.session().inbox.has(run.messages.getLast())));
+        assertTrue(
+                run.world.passUntil(
+                        600_000, () -> archive.session().inbox.has(run.messages.getLast())));
         return run.messages.stream().filter(archive.session().inbox::has).toList();
     }
 }

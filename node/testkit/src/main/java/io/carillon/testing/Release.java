@@ -9,7 +9,8 @@ public enum Release {
     FIRST("9ac8a86e", 1),
     SECOND("d6ec48ce", 1),
     THIRD("5675f2ef", 2),
-    FOURTH("0279c897", 3);
+    FOURTH("0279c897", 3),
+    FIFTH("2e44b00f", 4);
 
     private final String commit;
     private final int featureLevel;

@@ -60,7 +60,10 @@ public final class StoreFiles {
         try (DirectoryStream<Path> tables = Files.newDirectoryStream(directory.db(), "*.sst")) {
             for (Path table : tables) {
                 try {
-                    bytes += (int) Files.getAttribute(table, "unix:nlink") > 1 ? Files.size(table) : 0;
+                    bytes +=
+                            (int) Files.getAttribute(table, "unix:nlink") > 1
+                                    ? Files.size(table)
+                                    : 0;
                 } catch (NoSuchFileException _) {
                     // Compacted since it was listed.
                 }
