@@ -54,8 +54,10 @@ public final class DeliveryCheck {
                         message,
                         "from a publisher without permission");
             } else if (!allowed.test(message)
-                    || delivery.qos.level()
-                            > (message.qos.acknowledged() ? message.qos : raisedTo).level()) {
+                    || !delivery.corrects
+                            && delivery.qos.level()
+                                    > (message.qos.acknowledged() ? message.qos : raisedTo)
+                                            .level()) {
                 findings.report(
                         Check.P3_SUBSCRIPTION, receiver, "got", message, "without a subscription");
             } else if (delivery.at + run.health.clockError(delivery.at) + 100

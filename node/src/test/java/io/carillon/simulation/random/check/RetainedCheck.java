@@ -54,7 +54,7 @@ public record RetainedCheck(
                         .collect(Collectors.groupingBy(each -> each.message.topic));
         replays.forEach(replay -> checkComplete(replay, got));
         for (Delivery delivery : session.inbox.all()) {
-            if (delivery.retained && !delivery.packet.dup()) {
+            if (delivery.retained && !delivery.corrects && !delivery.packet.dup()) {
                 checkRequested(delivery, replays, got.get(delivery.message.topic));
             }
         }

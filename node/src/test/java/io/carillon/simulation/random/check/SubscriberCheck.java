@@ -45,7 +45,7 @@ record SubscriberCheck(
                                         || inbox.passed(message.routedBy()) != NEVER),
                 queue,
                 subscriptions::allow);
-        inbox.all().forEach(this::checkOptions);
+        inbox.all().stream().filter(each -> !each.corrects).forEach(this::checkOptions);
         inbox.all().forEach(this::checkNotOlder);
         for (Published message : run.messages) {
             if (!message.isWill

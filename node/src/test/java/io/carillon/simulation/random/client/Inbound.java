@@ -17,6 +17,7 @@ import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,7 @@ final class Inbound {
                     run.now());
         }
         if (!publish.dup()
+                && run.nodes.contains(connection.node)
                 && unacknowledged.size()
                         > run.settings.number("mqtt.maxInflight", Integer.MAX_VALUE)) {
             run.findings.report(
@@ -142,8 +144,13 @@ final class Inbound {
         boolean replayed =
                 publish.retain()
                         && client.filters.stream().noneMatch(each -> each.retainAsPublished);
+        boolean corrects =
+                isContested(message)
+                        && (replayed || !publish.dup() && client.session().inbox.has(message));
         Delivery delivery =
-                new Delivery(message, publish.qos(), replayed, connection.number, run.now());
+                new Delivery(
+                        message, publish.qos(), replayed || corrects, connection.number, run.now());
+        delivery.corrects = corrects;
         delivery.prompt = !publish.dup() && !connection.isImpaired();
         delivery.busyMillis = run.now() - busySince;
         Message got = publish.message();
@@ -153,6 +160,20 @@ final class Inbound {
                                 got.topic(), new byte[0], got.properties(), got.expiresAtMillis()));
         client.session().inbox.add(delivery);
         client.session().byPacketId.put(publish.packetId(), delivery);
+    }
+
+    /** Whether another publisher wrote the same retained topic at the same time. */
+    private boolean isContested(Published message) {
+        return message.retain
+                && client.filters.stream().noneMatch(each -> each.text.startsWith("$"))
+                && run.plan.nodes() > 1
+                && message.origin != null
+                && run.retainedWrites.getOrDefault(message.topic, List.of()).stream()
+                        .anyMatch(
+                                other ->
+                                        !other.isFrom(message.origin.clientId())
+                                                && other.sentAt <= message.acknowledgedAt
+                                                && message.sentAt <= other.acknowledgedAt);
     }
 
     private long processedAt() {

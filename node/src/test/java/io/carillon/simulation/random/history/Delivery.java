@@ -29,6 +29,9 @@ public final class Delivery {
     /** Without its payload; null unless the receiver is an MQTT client. */
     public @Nullable Publish packet;
 
+    /** Whether it can be the stored value that a cluster repeats after concurrent writes. */
+    public boolean corrects;
+
     /** When the client sent PUBACK or PUBCOMP. */
     public long acknowledgedAt = NEVER;
 

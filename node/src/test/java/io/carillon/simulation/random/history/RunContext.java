@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -38,6 +39,10 @@ public final class RunContext {
     public final Findings findings = new Findings();
     public final Monitoring monitoring = new Monitoring(findings);
     public final List<Published> messages = new ArrayList<>();
+
+    /** The retained messages of each topic that has several writers, in the order of sending. */
+    public final Map<String, List<Published>> retainedWrites = new LinkedHashMap<>();
+
     public final Map<Fault, Integer> injected = new EnumMap<>(Fault.class);
 
     /** The nodes that have not been removed. */

@@ -119,12 +119,18 @@ public final class Presence implements Workload {
                             && run.health.shardOf(client.id).isCalm(connection.endedAt, deadline)
                             && connection.deadlines.handledBy(connection.endedAt) != NEVER;
             String reason = connection.end == End.DISCONNECT ? "normal" : "connection-lost";
+            // A failover may add a later pair of events for a rejected attempt.
+            boolean explained =
+                    events.getOrDefault(client.id, List.of()).stream()
+                            .anyMatch(
+                                    each ->
+                                            each.at >= connection.endedAt
+                                                    && each.at <= deadline
+                                                    && reason.equals(each.reason));
             findings.owe(Obligation.PRESENCE)
                     .unless(deadline >= nextAt, Excuse.POSTPONED)
                     .require(
-                            steady
-                                    ? state != null && reason.equals(state.reason)
-                                    : !isOnline(client, deadline),
+                            !isOnline(client, deadline) && (!steady || explained),
                             connection,
                             "ended by",
                             connection.end,

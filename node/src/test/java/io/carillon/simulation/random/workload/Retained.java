@@ -21,7 +21,6 @@ import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public final class Retained implements Workload {
     private final List<Client> readers = new ArrayList<>();
     private final List<Client> witnesses = new ArrayList<>();
     private final List<Published> written = new ArrayList<>();
-    private final Map<String, List<Published>> writes = new LinkedHashMap<>();
+    private final Map<String, List<Published>> writes;
     private final Client installer;
     private final List<Client> mirrors = new ArrayList<>();
 
@@ -49,6 +48,7 @@ public final class Retained implements Workload {
     public Retained(RunContext run, Clients clients) {
         this.run = run;
         this.clients = clients;
+        writes = run.retainedWrites;
         writer =
                 run.plan.chance("clean writer", 30)
                         ? clients.clean("writer")
@@ -135,6 +135,9 @@ public final class Retained implements Workload {
                     String topic = TOPICS.get((int) (run.now() / 6_000 % TOPICS.size()));
                     for (int i = run.world.upTo(3); i >= 0 && writer.canPublish(); i--) {
                         write(topic, run.world.chance(15) ? 0 : 4 + run.world.upTo(100));
+                    }
+                    if (run.world.chance(10) && installer.canPublish()) {
+                        write(installer, topic, 8);
                     }
                 };
         run.repeat(run.plan.pick("retain interval", 700, 3_000), update);

@@ -104,7 +104,7 @@ public final class SharedGroups implements Workload {
             for (Session session : member.sessions) {
                 for (Delivery delivery : session.inbox.all()) {
                     Connection connection = member.connections.get(delivery.connection);
-                    if (delivery.retained) {
+                    if (delivery.packet.retain()) {
                         findings.report(
                                 Check.P6_RETAINED,
                                 connection,
