@@ -22,6 +22,8 @@ public enum Check {
     KNOWN_CONCURRENT_RETAINED(false),
     /** A PUBLISH overtakes its client's preceding SUBSCRIBE. */
     KNOWN_OVERTAKEN_SUBSCRIBE(false),
+    /** A queue stores the late copy of a QoS 1 message, which the retained store drops. */
+    KNOWN_STALE_COPY(false),
     QOS0_LOSS,
     /** A response or message is late although nothing stands in its way. */
     LATENCY,

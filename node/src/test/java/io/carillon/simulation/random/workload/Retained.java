@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** P6: every subscription, on any node, gets the latest retained message of each topic. */
 public final class Retained implements Workload {
@@ -239,6 +238,7 @@ public final class Retained implements Workload {
             findings.report(Check.P6_RETAINED, "nodes disagree:", stored);
         }
         for (Client mirror : mirrors) {
+            Optional<Published> value = valueAt(mirror, topic);
             findings.owe(Obligation.LAST_VALUE)
                     // The publisher knows that only some receivers may have such a message.
                     .unless(
@@ -246,29 +246,41 @@ public final class Retained implements Workload {
                             Excuse.CLIENT_LINK)
                     .unlessKnown(
                             last.size() > 1
-                                    && Stream.of(valueAt(mirror, topic), stored.getFirst())
-                                            .allMatch(
-                                                    value ->
-                                                            last.stream()
-                                                                    .anyMatch(
-                                                                            each ->
-                                                                                    value.map(
-                                                                                                    each
-                                                                                                            ::equals)
-                                                                                            .orElse(
-                                                                                                    each.payloadBytes
-                                                                                                            == 0))),
+                                    && last.stream().anyMatch(each -> leaves(each, value))
+                                    && last.stream()
+                                            .anyMatch(each -> leaves(each, stored.getFirst())),
                             Check.KNOWN_CONCURRENT_RETAINED)
+                    .unlessKnown(
+                            mirror.options.isPersistent()
+                                    && all.stream()
+                                            .anyMatch(
+                                                    each ->
+                                                            !last.contains(each)
+                                                                    && leaves(each, value)
+                                                                    && mayHaveLateCopy(each)),
+                            Check.KNOWN_STALE_COPY)
                     .require(
-                            valueAt(mirror, topic).equals(stored.getFirst()),
+                            value.equals(stored.getFirst()),
                             mirror,
                             "ends with",
-                            valueAt(mirror, topic),
+                            value,
                             "but",
                             stored.getFirst(),
                             "is retained, of",
                             last);
         }
+    }
+
+    private static boolean leaves(Published write, Optional<Published> value) {
+        return value.map(write::equals).orElse(write.payloadBytes == 0);
+    }
+
+    /** Its first transmission may have waited in a node that its publisher had left. */
+    private boolean mayHaveLateCopy(Published write) {
+        return write.qos == QoS.AT_LEAST_ONCE
+                && write.transmissions > 1
+                && run.plan.nodes() > 1
+                && !run.health.failover().isCalm(write.sentAt, write.acknowledgedAt);
     }
 
     @Override
