@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class Router implements MessageRouter, ShardRouter {
     private static final LoopTargets[] NO_LOOPS = {};
     private static final SharedGroup[] NO_GROUPS = {};
+    private static final int RETAINED_LOCKS = 256;
 
     private final TopicTrie trie;
     private final DeliveryLoop[] eventLoops;
@@ -62,6 +64,8 @@ public final class Router implements MessageRouter, ShardRouter {
 
     private final BooleanSupplier trustsSelections;
     private final LongAdder certificates = new LongAdder();
+    private final Object[] retainedLocks =
+            Stream.generate(Object::new).limit(RETAINED_LOCKS).toArray();
 
     /**
      * The router of a node.
@@ -235,10 +239,15 @@ public final class Router implements MessageRouter, ShardRouter {
             PartitionChoice partitions,
             @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        retain(publication, whole);
-        Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
-        PublishOutcome outcome = deliver(publication, match, selection, partitions, share);
+        Topic topic = publication.message().topic();
+        PublishOutcome outcome;
+        // The store and all subscribers must get concurrent writes in the same order. Both calls
+        // only enqueue.
+        synchronized (retainedLocks[Math.floorMod(topic.name().hashCode(), RETAINED_LOCKS)]) {
+            retain(publication, whole);
+            outcome = deliver(publication, trie.match(topic), selection, partitions, share);
+        }
         if (whole != null) {
             if (outcome != null) {
                 whole.done(STORED);

@@ -25,6 +25,7 @@ import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.listen.limit.PortGuard;
 import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.subscribe.LoopConflictHost;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterNode;
 import io.carillon.node.deployment.Deployment;
@@ -34,6 +35,7 @@ import io.carillon.node.environment.Environment;
 import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedConflicts;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
@@ -217,6 +219,13 @@ public record Core(
                 new Router(trie, eventLoopDeliveries, shardDelivery, shards.features(), order);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
+        if (config.get(ClusterKeys.ENABLED)) {
+            deliveryLoops.resolveWith(
+                    loop ->
+                            new RetainedConflicts(
+                                    new LoopConflictHost(loop, deployment.routes()),
+                                    deployment.retainedOr(shards)));
+        }
         connectorLimits.follow(shards);
         if (lastKnown != null) {
             lastKnown.keepFrom(deployment.serving());

@@ -334,6 +334,18 @@ public final class Outbox {
         }
     }
 
+    /** The same for the messages before a position. */
+    public void sendBefore(long endSeq, long nowMillis, Effects effects) {
+        if (sender != null && sender.ready.nextSeq() < endSeq) {
+            sender.sendQueued(Math.min(endSeq, committedSeq), nowMillis, effects);
+        }
+    }
+
+    /** Whether a message is unsent, although the client's window has room for it. */
+    public boolean isAboutToSend() {
+        return sender != null && messages > sender.inflight() && sender.hasWindow();
+    }
+
     /** Leaves to the store what was read ahead: it is read again when it can be sent. */
     public void forgetReadAhead() {
         if (sender != null) {

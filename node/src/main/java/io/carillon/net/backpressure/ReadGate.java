@@ -24,7 +24,9 @@ public final class ReadGate {
         /** Deliveries go first, and the client waits for its turn to publish. */
         PACING(32),
         /** An external source is being asked about the client's next packet. */
-        AUTHORIZING(1 << 10);
+        AUTHORIZING(1 << 10),
+        /** A PUBLISH waits for a subscription or retained message that precedes it. */
+        ORDERING(1 << 11);
 
         private final int bit;
 
@@ -68,7 +70,8 @@ public final class ReadGate {
                 (reasons
                                 & ~(Reason.CONNECTING.bit
                                         | Reason.SUBSCRIBING.bit
-                                        | Reason.AUTHORIZING.bit))
+                                        | Reason.AUTHORIZING.bit
+                                        | Reason.ORDERING.bit))
                         != 0;
         long millis = (channel.eventLoop().ticker().nanoTime() - slowedNanos) / 1_000_000;
         return paused || millis <= Cause.RECENT_MILLIS ? cause : null;

@@ -86,6 +86,9 @@ public final class ConnectedStage implements Stage {
     private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
     private @Nullable ReAuthentication reAuthentication;
+
+    private @Nullable PublishWait publishWait;
+
     private final long sessionExpirySecondsMax;
     private final boolean tellsReasons;
     private final int receiveMaximum;
@@ -216,6 +219,10 @@ public final class ConnectedStage implements Stage {
                 external.subscribed(answer);
             }
             connection.write(answer);
+            if (publishWait != null) {
+                publishWait.acknowledged(answer.packetId());
+                forgetIdleWait();
+            }
             return;
         }
         autoSubscribing = false;
@@ -243,6 +250,7 @@ public final class ConnectedStage implements Stage {
             return;
         }
         switch (packet) {
+            case Publish message when mustWait(message) -> {}
             case Publish message -> {
                 demanding = true;
                 publish().publish(message);
@@ -251,6 +259,7 @@ public final class ConnectedStage implements Stage {
             case Subscribe request when external != null && !external.isDecided(request) -> {}
             case Subscribe request -> {
                 demanding = true;
+                publishWait().requested(request.packetId());
                 boolean isDurable = session instanceof DurableLink;
                 session.fromClient(
                         new SubscribeFlow(connection, broker, client, isDurable).check(request));
@@ -286,6 +295,24 @@ public final class ConnectedStage implements Stage {
             publish = current;
         }
         return current;
+    }
+
+    private boolean mustWait(Publish message) {
+        return (publishWait != null || message.retain())
+                && publishWait().holds(message, client.id());
+    }
+
+    private PublishWait publishWait() {
+        if (publishWait == null) {
+            publishWait = new PublishWait(connection);
+        }
+        return publishWait;
+    }
+
+    private void forgetIdleWait() {
+        if (publishWait != null && publishWait.isIdle()) {
+            publishWait = null;
+        }
     }
 
     private void unsubscribe(Unsubscribe request) {
@@ -414,6 +441,10 @@ public final class ConnectedStage implements Stage {
         }
         heard = false;
         session.turnEnded();
+        if (publishWait != null) {
+            publishWait.turnEnded();
+            forgetIdleWait();
+        }
         if (demanding) {
             demanding = false;
             if (broker.backpressure(connection.deliveryLoop())
@@ -460,7 +491,7 @@ public final class ConnectedStage implements Stage {
     @Override
     public void ended(ReasonCode reason) {
         connection.count(NetCount.CLIENTS_GONE);
-        dropWill |= connection.leftDuringAuthorization();
+        dropWill |= connection.leftBehindHeldPacket();
         open.remove(client.id(), this);
         open.users().leaves(client.identity().userName());
         if (keepAlive != null) {

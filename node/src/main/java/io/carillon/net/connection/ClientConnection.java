@@ -294,9 +294,11 @@ public final class ClientConnection implements Watcher.Party {
         return input.containsQos2Publish();
     }
 
-    /** The client has disconnected normally, behind a packet that still awaits authorization. */
-    public boolean leftDuringAuthorization() {
-        return gate.isShutFor(ReadGate.Reason.AUTHORIZING) && input.containsNormalDisconnect();
+    /** The client has disconnected normally, behind a packet that is still held. */
+    public boolean leftBehindHeldPacket() {
+        return (gate.isShutFor(ReadGate.Reason.AUTHORIZING)
+                        || gate.isShutFor(ReadGate.Reason.ORDERING))
+                && input.containsNormalDisconnect();
     }
 
     public boolean hasPendingDisconnect() {

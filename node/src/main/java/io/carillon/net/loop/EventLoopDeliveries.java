@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.net.backpressure.Backpressure;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedConflicts;
 import io.carillon.timing.Durations;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -12,6 +13,7 @@ import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,11 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
 
     public EventLoopDeliveries(List<EventLoopDelivery> deliveryLoops) {
         this.deliveryLoops = List.copyOf(deliveryLoops);
+    }
+
+    /** Gives each loop its resolver of retained conflicts. */
+    public void resolveWith(Function<EventLoopDelivery, RetainedConflicts> factory) {
+        deliveryLoops.forEach(loop -> loop.resolveWith(factory.apply(loop)));
     }
 
     public int size() {

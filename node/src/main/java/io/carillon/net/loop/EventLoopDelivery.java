@@ -9,6 +9,7 @@ import io.carillon.session.Watcher;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedConflicts;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -55,6 +56,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final Runnable flush = this::flush;
     private volatile @Nullable Watcher watcher;
     private @Nullable Backpressure backpressure;
+    private volatile @Nullable RetainedConflicts conflicts;
 
     /** The time of this turn, once something is written in it and somebody has asked. */
     private long turnMillis = NOT_READ;
@@ -73,8 +75,8 @@ public final class EventLoopDelivery implements DeliveryLoop {
     @Override
     public void deliver(Publication publication, Targets targets, @Nullable Receipt receipt) {
         // A publisher that moved here from another loop may have messages in the inbox: these
-        // first.
-        if (loop.inEventLoop() && inbox.isEmpty()) {
+        // first. A retained message always waits there, because the router holds its topic's lock.
+        if (loop.inEventLoop() && inbox.isEmpty() && !publication.retain()) {
             deliver(publication, targets);
             return;
         }
@@ -109,6 +111,15 @@ public final class EventLoopDelivery implements DeliveryLoop {
             backpressure = new Backpressure(loop, loops, sessions, router);
         }
         return backpressure;
+    }
+
+    /** Null on a standalone node, where all receivers get retained messages in one order. */
+    public @Nullable RetainedConflicts conflicts() {
+        return conflicts;
+    }
+
+    void resolveWith(RetainedConflicts resolver) {
+        conflicts = resolver;
     }
 
     public PublishBatcher batcher() {
@@ -201,7 +212,11 @@ public final class EventLoopDelivery implements DeliveryLoop {
         inbox.drain(handOut -> deliver(handOut.publication(), handOut.targets()));
     }
 
-    private static void deliver(Publication publication, Targets targets) {
+    private void deliver(Publication publication, Targets targets) {
+        RetainedConflicts resolver = publication.retain() ? conflicts : null;
+        if (resolver != null) {
+            resolver.delivered(publication, targets);
+        }
         for (Target[] chunk : targets.chunks()) {
             for (Target target : chunk) {
                 // No message of its own to a subscription with no local [MQTT-3.8.3-3].

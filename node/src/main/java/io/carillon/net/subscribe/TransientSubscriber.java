@@ -216,6 +216,14 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         }
     }
 
+    /** The client's last message on the topic is not the retained one. */
+    void redeliverRetained(Message stored) {
+        if (online && retained != null) {
+            retained.missed(stored);
+            retained.sendNext();
+        }
+    }
+
     private static void tell(RetainedFeed feed, Message update, DropListener.@Nullable Cause drop) {
         if (drop == null) {
             feed.seen(update.topic());
@@ -231,7 +239,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
      * @param asNew true if it is new [MQTT3-3.3.1-8], false if the client has missed the message
      */
     void deliverRetained(Message message, QoS qos, Subscription subscription, boolean asNew) {
-        replay(message, qos, asNew || subscription.options().retainAsPublished(), subscription);
+        // At QoS 2 the flag tells a repeated value from its live copy.
+        boolean retain =
+                asNew
+                        || subscription.options().retainAsPublished()
+                        || qos.min(subscription.options().maximumQos()) == QoS.EXACTLY_ONCE;
+        replay(message, qos, retain, subscription);
     }
 
     void replay(Message message, QoS qos, boolean retain, Subscription subscription) {

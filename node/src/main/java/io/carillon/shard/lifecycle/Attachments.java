@@ -70,7 +70,7 @@ public final class Attachments {
         this.shard = shard;
         this.sessions = sessions;
         this.scheduler = scheduler;
-        this.barrier = new TakeoverBarrier(shard);
+        this.barrier = new TakeoverBarrier(shard, lost -> sessions.replacedEnded(lost, false));
     }
 
     /**
@@ -319,11 +319,12 @@ public final class Attachments {
                     barrier.closing(client.id, client.attachment);
                 }
                 old.close(reason, cause);
-            } else if (row != null) {
-                barrier.unannounced(client.id, row.attachment(), row.caller());
             }
             if (willDue) {
                 sessions.replaced(client, old != null && old.delaysWill());
+            }
+            if (old == null && row != null) {
+                barrier.unannounced(client.id, row.attachment(), row.caller());
             }
         } else if (resumed && row != null && sessions.isWillDue(row)) {
             // Its tick is still to come, or a former leader stored only the connection's end.
@@ -364,7 +365,7 @@ public final class Attachments {
                     client.id,
                     () -> {
                         if (client.channel != null && client.attachment == attachment) {
-                            sessions.afterWillChecks(client.id, answer);
+                            sessions.afterWills(client.id, answer);
                         }
                     });
         }
@@ -487,9 +488,7 @@ public final class Attachments {
     /** A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */
     public void detach(String clientId, long attachment, SessionCommand.Detach end) {
         boolean dropWill = end.dropWill();
-        if (!shard.settings().isClustered()) {
-            sessions.replacedEnded(attachment, dropWill); // before the successor's CONNACK
-        }
+
         barrier.ended(clientId, attachment);
         Client client = shard.clients().get(clientId);
         if (client == null || client.channel == null || client.attachment != attachment) {

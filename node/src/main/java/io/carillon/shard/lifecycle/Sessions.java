@@ -517,9 +517,9 @@ public final class Sessions implements EvictedSessions.Host {
         return wills.isSpent(caller);
     }
 
-    /** Runs the task once no will of the client waits for authorization. */
-    void afterWillChecks(String clientId, Runnable task) {
-        wills.afterChecks(clientId, task);
+    /** Runs the task once the due wills of the client have an outcome. */
+    void afterWills(String clientId, Runnable task) {
+        wills.whenSettled(clientId, task);
     }
 
     /** Publishes the will of a client, if it has one. */

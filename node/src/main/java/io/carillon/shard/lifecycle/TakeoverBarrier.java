@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class TakeoverBarrier {
     private static final long LOOK_MILLIS = 100;
 
     private final ShardContext shard;
+    private final LongConsumer onLost;
     private final Map<String, Former> formers = new HashMap<>();
 
     /** Whether connections that have not announced themselves are waited for no longer. */
@@ -46,7 +48,12 @@ final class TakeoverBarrier {
         @Nullable Runnable then;
     }
 
-    TakeoverBarrier(ShardContext shard) {
+    /**
+     * Reports to {@code onLost} the attachment of a former connection that will never announce
+     * itself.
+     */
+    TakeoverBarrier(ShardContext shard, LongConsumer onLost) {
+        this.onLost = onLost;
         this.shard = shard;
     }
 
@@ -115,6 +122,7 @@ final class TakeoverBarrier {
         if (!allAnnounced && shard.routeAnnouncer().isThere(connection)) {
             shard.schedule(LOOK_MILLIS, () -> look(clientId, attachment, connection));
         } else {
+            shard.whenWritable(() -> onLost.accept(attachment));
             ended(clientId, attachment);
         }
     }

@@ -46,6 +46,7 @@ final class Placement {
     private final Rejections rejections;
     private final OrderFences fences;
     private final EvictedSessions evicted;
+    private final HeldQos0 held;
 
     Placement(
             ShardContext shard,
@@ -59,6 +60,7 @@ final class Placement {
         this.rejections = deduplication.rejections();
         this.fences = deduplication.fences();
         this.evicted = evicted;
+        this.held = new HeldQos0(shard, scheduler);
     }
 
     /** Whether the queue can answer a publisher with a rejection when it is full. */
@@ -436,25 +438,41 @@ final class Placement {
         Client client = subscriber.client();
         Outbox outbox = subscriber.session().outbox();
         OutboxSender sender = outbox.sender();
-        ClientEffects effects = new ClientEffects(shard, client);
         if (outbox.holdsQos0()) {
             if (sender == null || !sender.followQos0(packet)) {
                 return false;
             }
-        } else if (!effects.congested()
+            seen(publication, client);
+        } else if (held.mustWait(subscriber)) {
+            seen(publication, client); // or a replay could queue an older value behind it
+            return held.hold(
+                    subscriber,
+                    packet.message(),
+                    () -> sendOrDrop(publication, packet, subscriber));
+        } else if (sendOrDrop(publication, packet, subscriber)) {
+            seen(publication, client);
+        }
+        return true;
+    }
+
+    /** Returns false if the client reads too slowly. */
+    private boolean sendOrDrop(
+            Publication publication, Publish packet, DurableSubscriber subscriber) {
+        Client client = subscriber.client();
+        OutboxSender sender = subscriber.session().outbox().sender();
+        ClientEffects effects = new ClientEffects(shard, client);
+        if (!effects.congested()
                 || (sender != null
                         && client.listening() != null
                         && sender.takeReserve(packet.message()))) {
             effects.send(packet);
             effects.flush();
-        } else {
-            shard.metrics().droppedSlowReader.increment();
-            drop(client, publication, packet.qos(), DropRecord.Reason.SLOW_READER);
-            missed(publication, client, subscriber.session());
             return true;
         }
-        seen(publication, client);
-        return true;
+        shard.metrics().droppedSlowReader.increment();
+        drop(client, publication, packet.qos(), DropRecord.Reason.SLOW_READER);
+        missed(publication, client, subscriber.session());
+        return false;
     }
 
     private void drop(Client client, Publication publication, QoS qos, DropRecord.Reason reason) {

@@ -13,6 +13,7 @@ import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedConflicts;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.evict.LoadedFanOut;
@@ -36,6 +37,7 @@ public final class QueueWriter {
     private final DeduplicationTable deduplication;
     private final Rejections rejections;
     private final EvictedSessions evicted;
+    private final RetainedConflicts conflicts;
 
     public QueueWriter(
             ShardContext shard,
@@ -48,6 +50,8 @@ public final class QueueWriter {
         this.placement = new Placement(shard, scheduler, commits, deduplication, evicted);
         this.deduplication = deduplication;
         this.rejections = deduplication.rejections();
+        this.conflicts =
+                new RetainedConflicts(new ShardConflictHost(shard, scheduler), shard.retained());
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
     }
 
@@ -134,6 +138,9 @@ public final class QueueWriter {
                     }
                 }
             }
+        }
+        if (publication.retain() && shard.settings().isClustered()) {
+            conflicts.delivered(publication, targets);
         }
         placing.broadcast(broadcast);
         if (sliced) {

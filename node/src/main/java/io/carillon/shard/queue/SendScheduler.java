@@ -116,15 +116,30 @@ public final class SendScheduler {
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
             } catch (RuntimeException e) {
-                boolean lost = e instanceof ShardStopped && shard.journal().isLost();
-                LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
-                ClientChannel channel = client.channel;
-                if (channel != null && !lost) {
-                    channel.close(
-                            ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
-                            ShardStopped.reasonForClient(e));
-                }
+                failed(client, e);
             }
+        }
+    }
+
+    /** Sends the messages before a position now, and the rest at the end of the turn. */
+    void sendBefore(Client client, DurableSession session, long endSeq) {
+        try {
+            ClientEffects effects = new ClientEffects(shard, client);
+            session.outbox().sendBefore(endSeq, shard.clock().earliestMillis(), effects);
+            effects.flush();
+            wake(client);
+        } catch (RuntimeException e) {
+            failed(client, e);
+        }
+    }
+
+    private void failed(Client client, RuntimeException e) {
+        boolean lost = e instanceof ShardStopped && shard.journal().isLost();
+        LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
+        ClientChannel channel = client.channel;
+        if (channel != null && !lost) {
+            channel.close(
+                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, ShardStopped.reasonForClient(e));
         }
     }
 

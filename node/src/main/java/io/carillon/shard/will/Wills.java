@@ -34,6 +34,7 @@ public final class Wills {
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final ShardContext shard;
     private final EndedConnections endedConnections = new EndedConnections();
+    private final DueWills due = new DueWills();
     private final WillChecks checks;
     private final WillWindow window;
     private long ticks;
@@ -58,11 +59,13 @@ public final class Wills {
         SessionRow row = StoredWills.read(shard, stored);
         Will will = row.will();
         if (will == null) { // [MQTT3-3.1.2-12]
+            due.settled(row);
             remove(row.session());
             return;
         }
         due(row);
         if (shard.clock().timersPaused()) {
+            due.settled(row);
             // Restored wills stay stored for a normal start; those of the rehearsal would pile up.
             if (row.attachment() >= shard.journal().firstAttachment()) {
                 forget(row);
@@ -116,6 +119,7 @@ public final class Wills {
                 row.clientId(),
                 will.message().topic());
         shard.whenWritable(() -> forget(row));
+        due.settled(row);
     }
 
     private void send(SessionRow row, Will will, SharedSelection selection) {
@@ -124,6 +128,9 @@ public final class Wills {
         shard.publisher()
                 .get()
                 .publish(publication(row, will, false), selection, receipt(row, selection));
+        if (!shard.settings().isClustered()) {
+            due.settled(row); // it is in every receiver's inbox, so nothing can overtake it
+        }
     }
 
     private Publication publication(SessionRow row, Will will, boolean retry) {
@@ -147,6 +154,7 @@ public final class Wills {
                         postpone(row, selection, true);
                     } else {
                         shard.whenWritable(() -> forget(row));
+                        due.settled(row);
                         retry(1);
                     }
                 });
@@ -154,6 +162,7 @@ public final class Wills {
 
     private void postpone(SessionRow row, SharedSelection selection, boolean routed) {
         window.end(row.session());
+        due.settled(row);
         if (waiting.size() < WAITING_MAX) {
             waiting.add(new Waiting(row.leavingWill(), selection, routed));
             return;
@@ -200,9 +209,9 @@ public final class Wills {
         }
     }
 
-    /** Runs the task once no will of the client waits for authorization. */
-    public void afterChecks(String clientId, Runnable task) {
-        checks.afterChecks(clientId, task);
+    /** Runs the task once the due wills of the client have an outcome. */
+    public void whenSettled(String clientId, Runnable task) {
+        due.whenSettled(clientId, task);
     }
 
     /**
@@ -228,6 +237,7 @@ public final class Wills {
     /** The connection has ended, and does not come back, whatever becomes of its will. */
     void due(SessionRow row) {
         endedConnections.add(row.caller());
+        due.add(row);
     }
 
     /** True if the connection's will is due or out. */
@@ -239,6 +249,7 @@ public final class Wills {
     void drop(SessionRow row) {
         endedConnections.remove(row.caller());
         shard.journal().append(StoredSelection.willRemoved(row.session()));
+        due.settled(row);
     }
 
     /** Takes back what is left of a will that went out. */
@@ -249,6 +260,7 @@ public final class Wills {
     /** Called about once a second. */
     public void tick() {
         ticks++;
+        due.tick();
         retry(RETRIES_MAX);
         removeOld();
     }

@@ -1,0 +1,34 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.net.connection.RouteBarrier;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.shard.api.RetainedConflicts;
+import io.carillon.topic.Subscriber;
+import java.util.concurrent.TimeUnit;
+
+/** Resolves retained conflicts for the clean sessions of an event loop. */
+public record LoopConflictHost(EventLoopDelivery delivery, RouteBarrier barrier)
+        implements RetainedConflicts.Host {
+    @Override
+    public void schedule(long millis, Runnable task) {
+        var _ = delivery.loop().schedule(task, millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void post(Runnable task) {
+        delivery.post(task);
+    }
+
+    @Override
+    public void afterStored(Runnable task) {
+        barrier.await(() -> post(task));
+    }
+
+    @Override
+    public void redeliver(Subscriber subscriber, Message stored) {
+        if (subscriber instanceof TransientSubscriber session) {
+            session.redeliverRetained(stored);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.RetainedConflicts;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.topic.Subscriber;
+
+/** Resolves retained conflicts for the connected persistent sessions of a shard. */
+record ShardConflictHost(ShardContext shard, SendScheduler scheduler)
+        implements RetainedConflicts.Host {
+    @Override
+    public void schedule(long millis, Runnable task) {
+        shard.schedule(millis, task);
+    }
+
+    @Override
+    public void post(Runnable task) {
+        shard.later(task);
+    }
+
+    @Override
+    public void afterStored(Runnable task) {
+        shard.routeAnnouncer().await(shard.number(), () -> post(task));
+    }
+
+    @Override
+    public void redeliver(Subscriber subscriber, Message stored) {
+        if (subscriber instanceof DurableSubscriber durable
+                && durable.online()
+                && durable.kind() == QueueKind.CLIENT) {
+            RetainedFeed.of(shard, durable.client(), durable.session(), scheduler).missed(stored);
+            scheduler.wake(durable.client());
+        }
+    }
+}
