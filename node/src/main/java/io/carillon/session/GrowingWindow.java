@@ -49,8 +49,8 @@ public final class GrowingWindow {
         return queue.isSettled(storedAt);
     }
 
-    boolean allowsMore(int inFlight, long inFlightBytes) {
-        return limit.allowsMore(inFlight, inFlightBytes) && hasFewerUnsettled(sentMax(most) - most);
+    boolean allowsMore(int inFlight) {
+        return inFlight < limit.messages() && hasFewerUnsettled(sentMax(most) - most);
     }
 
     private boolean hasFewerUnsettled(int max) {
@@ -83,7 +83,7 @@ public final class GrowingWindow {
      */
     public void storeIfNeeded(IntConsumer append) {
         if (storedAt == NOT_STORED
-                && ((queue.isWindowFull() && limit.allowsMore(queue.inflight(), 0))
+                && ((queue.isWindowFull() && queue.inflight() < limit.messages())
                         || !hasFewerUnsettled(Outbox.UNSETTLED_MAX))) {
             append.accept(sentMax(most));
             storedAt = queue.unsettle();

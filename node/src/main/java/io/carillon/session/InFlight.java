@@ -24,19 +24,17 @@ final class InFlight {
                     null);
 
     private int packetId;
-    private int bytes;
+    private int sharedBytes;
     private long turn;
     private boolean exactlyOnce;
-    private boolean shared;
     private @Nullable Delivery delivery;
 
     /** Takes the place; {@code turn} grows with each message, so that the order is not lost. */
     void take(int packetId, long turn, Delivery delivery) {
         this.packetId = packetId;
-        this.bytes = delivery.message().bytes();
+        this.sharedBytes = delivery.share() == null ? 0 : delivery.message().bytes();
         this.turn = turn;
         this.exactlyOnce = delivery.qos() == QoS.EXACTLY_ONCE;
-        this.shared = delivery.share() != null;
         this.delivery = delivery;
     }
 
@@ -65,12 +63,8 @@ final class InFlight {
         return packetId;
     }
 
-    int bytes() {
-        return bytes;
-    }
-
     int sharedBytes() {
-        return shared ? bytes : 0;
+        return sharedBytes;
     }
 
     long turn() {

@@ -114,7 +114,7 @@ public final class OutboxSender {
             return false;
         }
         if (growing != null && growing.isStored()) {
-            return growing.allowsMore(inflight.size(), inflightBytes);
+            return growing.allowsMore(inflight.size());
         }
         return inflight.size() < window
                 && queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1);

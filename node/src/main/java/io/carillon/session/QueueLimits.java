@@ -1,5 +1,6 @@
 package io.carillon.session;
 
+import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.record.Principal;
 import java.util.Collections;
 import java.util.List;
@@ -29,9 +30,6 @@ public record QueueLimits(
         Overflow overflow) {
     /** Keeps a window far from the packet identifiers of withheld messages. */
     public static final int REQUESTED_INFLIGHT_MAX = 8_192;
-
-    /** What the standard assumes if CONNECT has no Receive Maximum. */
-    private static final int NOT_REQUESTED = 65_535;
 
     /**
      * PINGRESP waits behind everything in flight. A client that suddenly slows to this many
@@ -107,7 +105,7 @@ public record QueueLimits(
 
     /** The window that a client has however late it acknowledges. */
     public int leastWindow(int receiveMaximum) {
-        return receiveMaximum == NOT_REQUESTED
+        return receiveMaximum == ConnectProperties.NO_RECEIVE_MAXIMUM
                 ? inflightMax
                 : Math.min(receiveMaximum, requestedInflightMax);
     }

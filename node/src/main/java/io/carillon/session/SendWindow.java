@@ -28,7 +28,6 @@ final class SendWindow {
     private InFlight[] places = NO_PLACES;
 
     private int size;
-    private long bytes;
     private long sharedBytes;
     private int lastPacketId;
     private long turns;
@@ -47,8 +46,7 @@ final class SendWindow {
      * but PUBLISH asks [MQTT-3.3.4-10] [MQTT-4.9.0-3].
      */
     boolean hasRoom() {
-        return limit.allowsMore(size, bytes)
-                && (size < guaranteed || sharedBytes < SHARED_BYTES_MAX);
+        return size < limit.messages() && (size < guaranteed || sharedBytes < SHARED_BYTES_MAX);
     }
 
     int size() {
@@ -70,7 +68,6 @@ final class SendWindow {
         } while (!place.isFree());
         place.take(lastPacketId, turns++, delivery);
         size++;
-        bytes += place.bytes();
         sharedBytes += place.sharedBytes();
         return lastPacketId;
     }
@@ -86,7 +83,6 @@ final class SendWindow {
 
     /** The exchange is over; the identifier may be used again. */
     void close(InFlight place) {
-        bytes -= place.bytes();
         sharedBytes -= place.sharedBytes();
         place.free();
         size--;

@@ -8,9 +8,6 @@ package io.carillon.session;
 final class WindowLimit {
     private static final long PERIOD_MILLIS = 500;
 
-    /** With so much in flight only the least number of messages is allowed. */
-    private static final long GROWN_BYTES_MAX = 256 << 10;
-
     private final int least;
     private final int most;
 
@@ -26,10 +23,8 @@ final class WindowLimit {
         this.most = most;
     }
 
-    boolean allowsMore(int inFlight, long inFlightBytes) {
-        return inFlight < least
-                || (inFlight < Math.min(most, 2 * Math.max(inPeriod, inLastPeriod))
-                        && inFlightBytes < GROWN_BYTES_MAX);
+    int messages() {
+        return Math.clamp(2L * Math.max(inPeriod, inLastPeriod), least, most);
     }
 
     void answered() {

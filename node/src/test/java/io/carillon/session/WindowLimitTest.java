@@ -58,12 +58,9 @@ final class WindowLimitTest {
     }
 
     @Test
-    void growsOnlyAsFarAsItsBytesAllow() {
-        payloadBytes = 2_047;
-        assertEquals(List.of(64, 128, 128, 128), rounds(4, 1));
+    void growsWhateverTheSizeOfItsMessages() {
         payloadBytes = 100_000;
-        session = new TransientSession(65_535, 0, LIMITS, (_, _) -> {});
-        assertEquals(List.of(64, 64, 64), rounds(3, 1));
+        assertEquals(List.of(64, 128, 256), rounds(3, 2_000));
     }
 
     /** The client acknowledges one message every 50 ms. */

@@ -40,7 +40,7 @@ class LateAcknowledgementTest {
     @Test
     void theWindowAlsoFillsSlowly() {
         start(Map.of());
-        ScriptedDevice consumer = consumer(100).subscribe();
+        ScriptedDevice consumer = consumer(65_535).subscribe();
         for (int i = 0; i < 100; i++) {
             backend.publish("t", QoS.EXACTLY_ONCE, false, 10_000, i);
             world.pass(100);

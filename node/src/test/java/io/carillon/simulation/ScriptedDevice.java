@@ -65,7 +65,8 @@ final class ScriptedDevice implements SimSocket.Listener {
                                 true,
                                 null,
                                 null,
-                                UserProperties.NONE);
+                                UserProperties.NONE,
+                                true);
         send(new Connect(version, id, clean, keepAlive, null, null, null, properties));
         world.pass(100);
     }

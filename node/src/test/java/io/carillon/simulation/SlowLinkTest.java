@@ -198,6 +198,24 @@ class SlowLinkTest {
     }
 
     @Test
+    void aTrickleIsNoProgress() {
+        start(Map.of());
+        ScriptedDevice hopeless = device(true, 60).subscribe();
+        hopeless.socket.shape(1, 20_000);
+        backend.publish(QoS.AT_LEAST_ONCE, 5_000, 2_600);
+        world.pass(3_000);
+        ScriptedDevice collector = device(true, 60).subscribe("meters");
+        collector.acknowledges = false;
+        for (int i = 0; i < 160; i++) {
+            backend.publish("meters", QoS.AT_LEAST_ONCE, false, 50_000, i);
+            world.pass(20);
+        }
+        world.pass(8_000); // a closing connection still sends what it has
+        assertFalse(hopeless.socket.isOpenAtServer());
+        assertTrue(collector.socket.isOpenAtServer());
+    }
+
+    @Test
     void aSmallBacklogOutlivesTheLargeOneThatFillsTheMemory() {
         start(Map.of());
         ScriptedDevice collector = device(true, 60).subscribe("meters");

@@ -51,7 +51,9 @@ final class ConnectEncoder {
                 PropertyId.SESSION_EXPIRY,
                 given.sessionExpirySeconds());
         out.u16Unless(
-                standard.receiveMaximum(), PropertyId.RECEIVE_MAXIMUM, given.receiveMaximum());
+                0,
+                PropertyId.RECEIVE_MAXIMUM,
+                given.sendsReceiveMaximum() ? given.receiveMaximum() : 0);
         out.u32Unless(
                 standard.maximumPacketSize(),
                 PropertyId.MAXIMUM_PACKET_SIZE,

@@ -16,7 +16,7 @@ final class ConnectPropertyReader {
     ConnectProperties read() throws MalformedPacket {
         ConnectProperties standard = ConnectProperties.DEFAULT;
         long sessionExpirySeconds = standard.sessionExpirySeconds();
-        int receiveMaximum = standard.receiveMaximum();
+        int receiveMaximum = 0;
         int maximumPacketSize = standard.maximumPacketSize();
         int topicAliasMaximum = standard.topicAliasMaximum();
         boolean requestResponseInformation = standard.requestResponseInformation();
@@ -46,13 +46,14 @@ final class ConnectPropertyReader {
         }
         return new ConnectProperties(
                 sessionExpirySeconds,
-                receiveMaximum,
+                receiveMaximum == 0 ? standard.receiveMaximum() : receiveMaximum,
                 maximumPacketSize,
                 topicAliasMaximum,
                 requestResponseInformation,
                 requestProblemInformation,
                 method,
                 data,
-                properties.users());
+                properties.users(),
+                receiveMaximum != 0);
     }
 }

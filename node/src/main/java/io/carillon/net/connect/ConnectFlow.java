@@ -302,7 +302,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 Principals.ofSession(broker.access(), identity),
                                 asked.cleanStart(),
                                 agreed.sessionExpirySeconds(),
-                                asked.properties().receiveMaximum(),
+                                asked.properties().requestedWindow(),
                                 will,
                                 new LocalClientChannel(
                                         connection,

@@ -125,7 +125,7 @@ public final class ConnectedStage implements Stage {
                                 client,
                                 quota,
                                 attached.sessionPresent(),
-                                negotiated.connect().properties().receiveMaximum(),
+                                negotiated.connect().properties().requestedWindow(),
                                 negotiated.keepAliveSeconds())
                         : new TransientLink(connection, broker, client, negotiated, quota);
         this.broker = broker;

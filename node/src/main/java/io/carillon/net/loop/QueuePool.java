@@ -21,6 +21,9 @@ public final class QueuePool {
     /** A round disconnects up to this part of the candidates, so that rounds stay rare. */
     private static final int ROUND_PART = 64;
 
+    /** Progress is shrinking by this part, so that a trickle does not count. */
+    private static final int PROGRESS_PART = 64;
+
     final AtomicLong bytes = new AtomicLong();
     private final Set<Borrower> borrowers = new LinkedHashSet<>();
     private final AtomicInteger disconnecting = new AtomicInteger();
@@ -36,6 +39,7 @@ public final class QueuePool {
 
         private volatile long progressMillis;
         private long lastBytes;
+        private long peakBytes;
 
         Borrower(QueueMemory memory, Executor loop, Runnable disconnect) {
             this.memory = memory;
@@ -45,8 +49,9 @@ public final class QueuePool {
 
         public void update(long queuedBytes, long nowMillis) {
             boolean grown = queuedBytes > lastBytes;
-            if ((queuedBytes < lastBytes || (grown && lastBytes == 0))
-                    && progressMillis != nowMillis) {
+            peakBytes = Math.max(peakBytes, queuedBytes);
+            if ((grown && lastBytes == 0) || queuedBytes < peakBytes - peakBytes / PROGRESS_PART) {
+                peakBytes = queuedBytes;
                 progressMillis = nowMillis;
             }
             lastBytes = queuedBytes;

@@ -52,7 +52,7 @@ public final class TransientLink implements SessionLink {
                         connection,
                         broker,
                         client,
-                        negotiated.connect().properties().receiveMaximum(),
+                        negotiated.connect().properties().requestedWindow(),
                         negotiated.keepAliveSeconds());
         this.session = subscriber.session();
     }

@@ -214,7 +214,17 @@ final class ConnectPackets {
                                 null,
                                 null,
                                 null,
-                                ConnectProperties.DEFAULT)));
+                                new ConnectProperties(
+                                        0,
+                                        65_535,
+                                        Integer.MAX_VALUE,
+                                        0,
+                                        false,
+                                        true,
+                                        null,
+                                        null,
+                                        UserProperties.NONE,
+                                        true))));
     }
 
     static byte[] utf8(String text) {
