@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,8 +35,11 @@ final class QueueWorker {
     /** In the connection's feed. */
     private final Set<JobFeed.Entry> admitted = new HashSet<>();
 
-    /** What the client has, oldest first. */
-    private final LinkedHashSet<JobFeed.Entry> open = new LinkedHashSet<>();
+    /** What the client has, oldest first, also from its former subscriptions to this queue. */
+private final LinkedHashSet<JobFeed.Entry> open;
+
+private final boolean inheritsJobs;
+private @Nullable QueueWorker successor;
 
     private WorkQueueSpec queue;
     private long busyMillis;
@@ -46,12 +50,15 @@ final class QueueWorker {
             Broker broker,
             TransientSubscriber subscriber,
             Subscription subscription,
-            WorkQueueSpec queue) {
+            WorkQueueSpec queue, @Nullable QueueWorker former) {
         this.connection = connection;
         this.broker = broker;
         this.subscriber = subscriber;
         this.subscription = subscription;
         this.queue = queue;
+inheritsJobs = former != null;
+open = former == null ? new LinkedHashSet<>() : former.open;
+if (former != null) { former.successor = this; }
     }
 
     Subscription subscription() {
@@ -110,13 +117,16 @@ final class QueueWorker {
         open.remove(job);
         subscriber.jobs().closed();
         admit();
+for (QueueWorker later = successor; later != null; later = later.successor) {
+later.links.forEach(WorkerLink::restartTimeout);
+later.admit();
+}
     }
 
-    /** The leader of a single partition keeps the window itself. */
+    /** The leader of a single partition keeps the window itself, but knows no inherited jobs. */
     private void admit() {
         while (!waiting.isEmpty()
-                && (!queue.isPartitioned()
-                        || admitted.size() + open.size() < queue.config().inflightMax())) {
+                && (!(queue.isPartitioned() || inheritsJobs) || admitted.size() + open.size() < queue.config().inflightMax())) {
             JobFeed.Entry next = waiting.removeFirst();
             admitted.add(next);
             subscriber.jobs().add(next);
@@ -124,7 +134,8 @@ final class QueueWorker {
     }
 
     private void startTimer() {
-        if (!timing && queue.isPartitioned() && !open.isEmpty() && !connection.isClosed()) {
+        boolean replaced = successor != null && hasLeft();
+if (!timing && !replaced && queue.isPartitioned() && !open.isEmpty() && !connection.isClosed()) {
             timing = true;
             JobFeed.Entry oldest = open.getFirst();
             var _ =

@@ -136,10 +136,7 @@ final class WorkerLink implements ClientChannel {
             if (open.remove(this)) {
                 report(outcome(ack));
                 leaveIfDrained();
-            } else if (!open.isEmpty()) {
-                // The worker was still busy with a job from a former leader.
-                report(Kind.SENT, open.getFirst().packetId);
-            }
+            } else { restartTimeout(); }
         }
 
         private JobReport outcome(Puback ack) {
@@ -191,7 +188,12 @@ final class WorkerLink implements ClientChannel {
                         : new int[] {subscription.identifier()};
     }
 
-    boolean hasLeft() {
+    /** The worker was still busy with a job from a former leader or subscription. */
+void restartTimeout() {
+if (!open.isEmpty()) { report(Kind.SENT, open.getFirst().packetId); }
+}
+
+boolean hasLeft() {
         return left;
     }
 

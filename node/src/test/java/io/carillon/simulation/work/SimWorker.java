@@ -85,7 +85,13 @@ final class SimWorker {
         }
     }
 
-    /** Disconnects without finishing. */
+    /** Pauses and resumes, while it goes on with its open jobs. */
+void resubscribe() {
+wire.send(new Unsubscribe(2, filters(), UserProperties.NONE));
+wire.send(Subscribe.of(3, filters().getFirst(), SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+}
+
+/** Disconnects without finishing. */
     void quit() {
         stopping = true;
         wire.send(new Disconnect(ReasonCode.SUCCESS, null));
@@ -177,7 +183,7 @@ final class SimWorker {
                                                             SubscriptionOptions.of(
                                                                     QoS.AT_LEAST_ONCE))));
             case Suback ack -> suback = ack.reasons().getFirst();
-            case Unsuback _ -> unsubscribed = true;
+            case Unsuback _ -> unsubscribed = stopping;
             case Disconnect end -> disconnect = end.reason();
             case Publish job when !unsubscribed -> {
                 int count =

@@ -82,14 +82,13 @@ public final class JobAttempts {
             open.put(packet, new Attempt(worker.connection(), packet, run.now()));
             attempts.computeIfAbsent(job, _ -> new ArrayList<>()).add(open.get(packet));
             Connection connection = worker.connection();
-            // Each subscription has its own window.
-            long subscribedAt = worker.session().subscriptions.periods.getLast().requestedAt;
+            
             List<Attempt> held =
                     open.values().stream()
                             .filter(
                                     each ->
                                             each.worker.equals(connection)
-                                                    && each.at >= subscribedAt)
+                                                    )
                             .toList();
             if (held.size() > inflightMax) {
                 excesses.add(open.get(packet));
