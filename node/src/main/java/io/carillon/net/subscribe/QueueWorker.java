@@ -14,8 +14,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A subscription to a work queue: a {@link WorkerLink} for each partition, and the window that they
@@ -36,10 +36,10 @@ final class QueueWorker {
     private final Set<JobFeed.Entry> admitted = new HashSet<>();
 
     /** What the client has, oldest first, also from its former subscriptions to this queue. */
-private final LinkedHashSet<JobFeed.Entry> open;
+    private final LinkedHashSet<JobFeed.Entry> open;
 
-private final boolean inheritsJobs;
-private @Nullable QueueWorker successor;
+    private final boolean inheritsJobs;
+    private @Nullable QueueWorker successor;
 
     private WorkQueueSpec queue;
     private long busyMillis;
@@ -50,15 +50,18 @@ private @Nullable QueueWorker successor;
             Broker broker,
             TransientSubscriber subscriber,
             Subscription subscription,
-            WorkQueueSpec queue, @Nullable QueueWorker former) {
+            WorkQueueSpec queue,
+            @Nullable QueueWorker former) {
         this.connection = connection;
         this.broker = broker;
         this.subscriber = subscriber;
         this.subscription = subscription;
         this.queue = queue;
-inheritsJobs = former != null;
-open = former == null ? new LinkedHashSet<>() : former.open;
-if (former != null) { former.successor = this; }
+        inheritsJobs = former != null;
+        open = former == null ? new LinkedHashSet<>() : former.open;
+        if (former != null) {
+            former.successor = this;
+        }
     }
 
     Subscription subscription() {
@@ -117,16 +120,17 @@ if (former != null) { former.successor = this; }
         open.remove(job);
         subscriber.jobs().closed();
         admit();
-for (QueueWorker later = successor; later != null; later = later.successor) {
-later.links.forEach(WorkerLink::restartTimeout);
-later.admit();
-}
+        for (QueueWorker later = successor; later != null; later = later.successor) {
+            later.links.forEach(WorkerLink::restartTimeout);
+            later.admit();
+        }
     }
 
     /** The leader of a single partition keeps the window itself, but knows no inherited jobs. */
     private void admit() {
         while (!waiting.isEmpty()
-                && (!(queue.isPartitioned() || inheritsJobs) || admitted.size() + open.size() < queue.config().inflightMax())) {
+                && (!(queue.isPartitioned() || inheritsJobs)
+                        || admitted.size() + open.size() < queue.config().inflightMax())) {
             JobFeed.Entry next = waiting.removeFirst();
             admitted.add(next);
             subscriber.jobs().add(next);
@@ -135,7 +139,11 @@ later.admit();
 
     private void startTimer() {
         boolean replaced = successor != null && hasLeft();
-if (!timing && !replaced && queue.isPartitioned() && !open.isEmpty() && !connection.isClosed()) {
+        if (!timing
+                && !replaced
+                && queue.isPartitioned()
+                && !open.isEmpty()
+                && !connection.isClosed()) {
             timing = true;
             JobFeed.Entry oldest = open.getFirst();
             var _ =

@@ -182,8 +182,18 @@ final class TransientSubscriptions {
         QueueWorker worker = workers.get(filter);
         if (worker == null || !worker.subscription().equals(subscription)) {
             leaveWorkQueue(filter);
-            QueueWorker former = draining.reversed().stream().filter(each -> !each.hasLeft() && each.subscription().filter().text().equals(filter)).findFirst().orElse(null);
-worker = new QueueWorker(connection, broker, subscriber, subscription, queue, former);
+            QueueWorker former =
+                    draining.reversed().stream()
+                            .filter(
+                                    each ->
+                                            !each.hasLeft()
+                                                    && each.subscription()
+                                                            .filter()
+                                                            .text()
+                                                            .equals(filter))
+                            .findFirst()
+                            .orElse(null);
+            worker = new QueueWorker(connection, broker, subscriber, subscription, queue, former);
             workers.put(filter, worker);
         }
         worker.follow(queue);

@@ -136,7 +136,9 @@ final class WorkerLink implements ClientChannel {
             if (open.remove(this)) {
                 report(outcome(ack));
                 leaveIfDrained();
-            } else { restartTimeout(); }
+            } else {
+                restartTimeout();
+            }
         }
 
         private JobReport outcome(Puback ack) {
@@ -189,11 +191,13 @@ final class WorkerLink implements ClientChannel {
     }
 
     /** The worker was still busy with a job from a former leader or subscription. */
-void restartTimeout() {
-if (!open.isEmpty()) { report(Kind.SENT, open.getFirst().packetId); }
-}
+    void restartTimeout() {
+        if (!open.isEmpty()) {
+            report(Kind.SENT, open.getFirst().packetId);
+        }
+    }
 
-boolean hasLeft() {
+    boolean hasLeft() {
         return left;
     }
 

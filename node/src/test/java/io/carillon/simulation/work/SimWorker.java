@@ -86,12 +86,12 @@ final class SimWorker {
     }
 
     /** Pauses and resumes, while it goes on with its open jobs. */
-void resubscribe() {
-wire.send(new Unsubscribe(2, filters(), UserProperties.NONE));
-wire.send(Subscribe.of(3, filters().getFirst(), SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
-}
+    void resubscribe() {
+        wire.send(new Unsubscribe(2, filters(), UserProperties.NONE));
+        wire.send(Subscribe.of(3, filters().getFirst(), SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+    }
 
-/** Disconnects without finishing. */
+    /** Disconnects without finishing. */
     void quit() {
         stopping = true;
         wire.send(new Disconnect(ReasonCode.SUCCESS, null));

@@ -36,28 +36,30 @@ class WorkerScalingTest {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {1, 3})
-void aWorkerThatResubscribesKeepsOneWindowAndItsTimeout(int partitions) {
-bench.partitions = partitions;
-bench.inflight = 8;
-bench.timeoutMillis = 3_000;
-bench.start(false);
-bench.publish(20, 20, 100);
-SimWorker worker = bench.worker().taking(1_000);
-bench.await(() -> worker.open.size() == 8);
+    @ValueSource(ints = {1, 3})
+    void aWorkerThatResubscribesKeepsOneWindowAndItsTimeout(int partitions) {
+        bench.partitions = partitions;
+        bench.inflight = 8;
+        bench.timeoutMillis = 3_000;
+        bench.start(false);
+        bench.publish(20, 20, 100);
+        SimWorker worker = bench.worker().taking(1_000);
+        bench.await(() -> worker.open.size() == 8);
 
-for (int second = 0; second < 12; second++) {
-if (second == 0 || second == 3) { worker.resubscribe(); }
-bench.run(1_000);
-assertTrue(worker.open.size() <= 8, worker.open.size() + " open jobs");
-}
-bench.awaitFinished(20);
+        for (int second = 0; second < 12; second++) {
+            if (second == 0 || second == 3) {
+                worker.resubscribe();
+            }
+            bench.run(1_000);
+            assertTrue(worker.open.size() <= 8, worker.open.size() + " open jobs");
+        }
+        bench.awaitFinished(20);
 
-assertNull(worker.disconnect);
-assertEquals(20, worker.received.size());
-}
+        assertNull(worker.disconnect);
+        assertEquals(20, worker.received.size());
+    }
 
-/** The average number of workers with a job of 100 ms, which is proportional to throughput. */
+    /** The average number of workers with a job of 100 ms, which is proportional to throughput. */
     private static double busyWorkers(Strategy strategy, int count, int bytes, int inflight) {
         Bench bench = new Bench();
         bench.strategy = strategy;

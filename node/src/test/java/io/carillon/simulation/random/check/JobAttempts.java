@@ -82,14 +82,9 @@ public final class JobAttempts {
             open.put(packet, new Attempt(worker.connection(), packet, run.now()));
             attempts.computeIfAbsent(job, _ -> new ArrayList<>()).add(open.get(packet));
             Connection connection = worker.connection();
-            
+
             List<Attempt> held =
-                    open.values().stream()
-                            .filter(
-                                    each ->
-                                            each.worker.equals(connection)
-                                                    )
-                            .toList();
+                    open.values().stream().filter(each -> each.worker.equals(connection)).toList();
             if (held.size() > inflightMax) {
                 excesses.add(open.get(packet));
             }

@@ -20,8 +20,7 @@ public enum Check {
     KNOWN_UNSEEN_REJECTION(false),
     /** Subscribers and the retained store may order concurrent writes to one topic differently. */
     KNOWN_CONCURRENT_RETAINED(false),
-    /** A PUBLISH overtakes its client's preceding SUBSCRIBE. */
-    KNOWN_OVERTAKEN_SUBSCRIBE(false),
+
     /** A queue stores the late copy of a QoS 1 message, which the retained store drops. */
     KNOWN_STALE_COPY(false),
     QOS0_LOSS,

@@ -113,7 +113,7 @@ public final class Health {
                                     node ->
                                             run.nodes.contains(node)
                                                     && !works.test(node)
-                                                    && !isUnderFault(node))) {
+                                                    && !awaitsRepair(node))) {
                 episode.feltUntil = Math.max(episode.feltUntil, now);
             }
             // One fault can delay the detection of another.
@@ -151,10 +151,13 @@ public final class Health {
         timeline.disturb(run.now() - SLOT_MILLIS, run.now());
     }
 
-    private boolean isUnderFault(SimNode node) {
+    private boolean awaitsRepair(SimNode node) {
         return episodes.stream()
                 .anyMatch(
-                        each -> run.now() < each.repairedAt && each.impact.nodes().contains(node));
+                        each ->
+                                run.now() < each.repairedAt
+                                        && !each.impact.onlyDelays()
+                                        && each.impact.nodes().contains(node));
     }
 
     private boolean isOneDelay() {

@@ -12,7 +12,6 @@ import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.client.Deadlines;
 import io.carillon.simulation.random.client.Session;
 import io.carillon.simulation.random.client.Subscriptions.Period;
-import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Obligation;
@@ -138,9 +137,6 @@ public final class Pipelining implements Workload {
                         .unless(
                                 call.period.subscribes.getFirst().reason.isError(),
                                 Excuse.NODE_FAULT)
-                        .unlessKnown(
-                                reply.sentAt <= call.period.grantedAt,
-                                Check.KNOWN_OVERTAKEN_SUBSCRIBE)
                         .require(
                                 call.session.inbox.has(reply),
                                 call.connection,
