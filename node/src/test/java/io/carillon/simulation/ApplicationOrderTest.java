@@ -57,8 +57,9 @@ class ApplicationOrderTest {
         assertEquals(topics, caller.received);
     }
 
-    @Test
-    void aSensorThatLeavesDoesNotWaitForItsSuback() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSensorThatLeavesDoesNotWaitForItsSuback(boolean disconnects) {
         start(true);
         App backend = new App("backend", 0, true).subscribe("reading");
         App sensor = new App("sensor", 0, true);
@@ -66,11 +67,15 @@ class ApplicationOrderTest {
 
         sensor.send(Subscribe.of(1, "config", SubscriptionOptions.of(AT_MOST_ONCE)));
         sensor.publish("reading", "21", AT_MOST_ONCE, false);
-        sensor.send(new Disconnect(ReasonCode.SUCCESS, null));
+        sensor.publish("reading", "22", AT_MOST_ONCE, false);
+        bed.step(20);
+        if (disconnects) {
+            sensor.send(new Disconnect(ReasonCode.SUCCESS, null));
+        }
         sensor.socket.close();
         bed.step(300);
 
-        assertEquals(List.of("21"), backend.received);
+        assertEquals(List.of("21", "22"), backend.received);
     }
 
     @ParameterizedTest

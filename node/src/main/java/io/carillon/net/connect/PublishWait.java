@@ -18,9 +18,7 @@ final class PublishWait {
     private final ClientConnection connection;
     private final Set<Integer> packetIds = new HashSet<>(2);
 
-    /**
-     * The client has sent DISCONNECT. Waiting would lose its messages if it reconnects meanwhile.
-     */
+    /** The client has left. Waiting would lose its messages if it reconnects meanwhile. */
     private boolean leaving;
 
     /** The held packet waits for the store only once, or other writers could starve it. */
@@ -62,7 +60,10 @@ final class PublishWait {
     }
 
     void turnEnded() {
-        if (isHolding() && !packetIds.isEmpty() && !leaving && connection.hasPendingDisconnect()) {
+        if (isHolding()
+                && !packetIds.isEmpty()
+                && !leaving
+                && (connection.isClientGone() || connection.hasPendingDisconnect())) {
             leaving = true;
             release();
         }

@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.loop.Timeouts;
 import java.util.concurrent.TimeUnit;
 
@@ -47,7 +48,11 @@ final class Lookahead extends Timeouts.Entry {
             dueNanos = connection.nowNanos() + intervalNanos;
             connection.deliveryLoop().timeouts().set(this, 0);
         }
-        boolean active = polling || connection.messagesOut() > 0;
+        // A sensor may close its socket before the SUBACK, whose write then fails the connection.
+        boolean active =
+                polling
+                        || connection.messagesOut() > 0
+                        || connection.gate().isShutFor(ReadGate.Reason.ORDERING);
         account(input.capacity());
         boolean hasRoom =
                 input.isEmpty()
