@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs seeds with some mutations enabled. A journal of the outcomes lets a measurement resume. */
 final class Trials {
-    /** Several times the longest run of a correct broker. */
+    /** A run that needs more is a livelock. A seed whose usual cost is known gets a lower limit. */
     private static final long STEPS_MAX = 300_000_000;
 
     private static final Gson JSON = new Gson();
@@ -76,7 +76,9 @@ final class Trials {
     }
 
     private Outcome execute(String trial, long seed, List<Mutation> enabled) {
-        int[] counters = Switches.reset(all.size(), enabled, STEPS_MAX);
+        Outcome correct = outcomes.get(seed + " " + List.of());
+        long stepsMax = correct == null ? STEPS_MAX : STEPS_MAX / 30 + 10 * correct.steps();
+        int[] counters = Switches.reset(all.size(), enabled, stepsMax);
         String violation;
         try {
             violation = Objects.toString(simulator.apply(seed), null);
@@ -91,7 +93,7 @@ final class Trials {
                                 .collect(
                                         Collectors.toMap(
                                                 number -> number, number -> counters[number]));
-        return new Outcome(trial, seed, violation, STEPS_MAX - Switches.stepsLeft(), hits);
+        return new Outcome(trial, seed, violation, stepsMax - Switches.stepsLeft(), hits);
     }
 
     private Outcome save(Outcome outcome) {

@@ -6,6 +6,7 @@ import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.ErrorLog;
+import io.carillon.simulation.random.check.GrowthCheck;
 import io.carillon.simulation.random.check.Probes;
 import io.carillon.simulation.random.check.PropertyCheck;
 import io.carillon.simulation.random.check.SessionCheck;
@@ -274,6 +275,7 @@ final class Run {
                         new PropertyCheck(run, findings, client).check();
                     }
                     workloads.forEach(workload -> workload.check(findings));
+                    run.nodes.forEach(node -> GrowthCheck.check(node, findings));
                 });
     }
 

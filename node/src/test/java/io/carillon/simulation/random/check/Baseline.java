@@ -66,8 +66,11 @@ public final class Baseline {
                     + FeatureKeys.FORMER_FILTERS
                     + FeatureKeys.JOB_FAILURES;
 
-    private static final Set<Class<?>> PER_CLIENT =
-            Set.of(ClientConnection.class, DurableSession.class);
+    private static final Set<String> PER_CLIENT =
+            Set.of(
+                    ClientConnection.class.getName(),
+                    DurableSession.class.getName(),
+                    "io.carillon.shard.lifecycle.Deadlines$Deadline");
 
     /** The partitions of a work queue, sink or bridge, and the filters of each. */
     public record Queues(int partitions, int filters) {}
@@ -124,7 +127,7 @@ public final class Baseline {
                             node,
                             "keeps",
                             left.size(),
-                            "sessions or connections in memory, such as",
+                            "sessions, deadlines or connections in memory, such as",
                             left.getLast());
                 }
             }

@@ -29,13 +29,13 @@ final class HeapCensus {
 
     private HeapCensus() {}
 
-    static List<Found> instancesOf(Set<Class<?>> types, Object root) {
+    static List<Found> instancesOf(Set<String> classNames, Object root) {
         List<Found> found = new ArrayList<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Found> pending = new ArrayDeque<>(List.of(new Found(root, "", null)));
         while (!pending.isEmpty()) {
             Found next = pending.remove();
-            if (types.contains(next.object.getClass())) {
+            if (classNames.contains(next.object.getClass().getName())) {
                 found.add(next);
             }
             references(

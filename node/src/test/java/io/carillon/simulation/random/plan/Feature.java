@@ -48,9 +48,9 @@ public enum Feature {
     /** Queues that outgrow their share of 64 MiB. */
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */
-    CLEANUP(15, 1),
+    CLEANUP(30, 1),
     /** With CLEANUP: hours and then weeks pass during faults, and sessions expire instead. */
-    AGING(20, 4),
+    AGING(10, 4),
     /** A work queue that is changed, deleted and created again under load. */
     EDITED_QUEUE(15, 4),
     /** The same for a stream. */

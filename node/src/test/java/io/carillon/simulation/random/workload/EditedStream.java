@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A stream is changed and deleted under load: a change loses nothing, and a deletion keeps nothing.
  */
 public final class EditedStream extends EditedDefinition {
-    private static final String FILTER = "$stream/" + NAME + "@earliest/#";
+    private static final String FROM_START = "$stream/" + NAME + "@earliest/";
 
     private final Clients clients;
     private final Client follower;
@@ -63,7 +63,7 @@ public final class EditedStream extends EditedDefinition {
     @Override
     CompletableFuture<Boolean> rollOut(boolean exists) {
         if (follower.filters.isEmpty()) {
-            follower.subscribe(FILTER, QoS.EXACTLY_ONCE);
+            follower.subscribe(FROM_START + "#", QoS.EXACTLY_ONCE);
         }
         return CompletableFuture.completedFuture(true);
     }
@@ -71,7 +71,9 @@ public final class EditedStream extends EditedDefinition {
     @Override
     public void finish() {
         super.finish();
-        historian = clients.clean("logged-historian").subscribe(FILTER, QoS.EXACTLY_ONCE);
+        // A single topic is read through the index.
+        historian =
+                clients.clean("logged-historian").subscribe(FROM_START + topic, QoS.EXACTLY_ONCE);
         historian.goOnline();
     }
 
