@@ -320,6 +320,17 @@ groups:
           panel: Storage / Work queue backlog
           runbook: "Fix the workers, then run carillonctl work-queue replay. A full dead-letter queue blocks the work queue."
 
+      - alert: CarillonPartitionGrowthStalled
+        expr: max by (job, name) (carillon_partitions_pending) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Adding partitions to {{ $labels.name }} has stalled"
+          description: "{{ $value | humanize }} added partitions have waited for earlier messages for 10 minutes."
+          panel: Storage / Work queue backlog
+          runbook: "Finish or skip the oldest jobs, or resume the sink. For a stream, check `carillonctl shard list`."
+
       - alert: CarillonStreamReaderLagging
         expr: max by (job, reader) (carillon_stream_reader_retention_percent) > 75
         for: 1m

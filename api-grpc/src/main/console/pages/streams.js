@@ -15,7 +15,7 @@ const ERASE = 'StreamService/EraseStream';
 const READER_COLUMNS = {
   Reader: (each) => name(each.reader),
   Subscription: (each) => name(each.filter),
-  '>Messages behind': (each) => count(each.lagMessages),
+  '>Messages behind': (each) => (each.estimated ? '~' : '') + count(each.lagMessages),
   '>Lag': (each) => duration(each.lag),
   '>Retention used': ({ retentionPercent }) =>
     retentionPercent > 75 ? badge('warn', `${retentionPercent}%`) : `${retentionPercent}%`,

@@ -250,6 +250,19 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonMessagesDropped", alertstate="firing", job="c", node="b", cause="not-allowed", severity="warning"}', value: 1}
 
+  - name: only a growth that stalls alerts
+    interval: 1m
+    input_series:
+      - series: carillon_partitions_pending{job="c", node="a", name="stalled"}
+        values: 2+0x12
+      - series: carillon_partitions_pending{job="c", node="a", name="finished"}
+        values: 2+0x5 0+0x6
+    promql_expr_test:
+      - eval_time: 12m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonPartitionGrowthStalled", alertstate="firing", job="c", name="stalled", severity="warning"}', value: 1}
+
   - name: a stream reader alerts before retention overtakes it
     interval: 1m
     input_series:

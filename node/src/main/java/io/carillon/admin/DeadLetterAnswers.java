@@ -131,7 +131,11 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks, Definitions<SinkConfig>
         if (head.isEmpty()) {
             return response.build();
         }
-        long endSeq = head.getFirst().seq() + Math.min(request.getCount(), info.messages());
+        if (request.getRejected()) {
+            status.skips().addRejected(queue);
+            return response.setPending(true).build();
+        }
+        long endSeq = endOfOldest(queue, request.getCount());
         try {
             return response.setMessages(
                             status.skips()
@@ -148,6 +152,20 @@ record DeadLetterAnswers(SinkQueues queues, Sinks sinks, Definitions<SinkConfig>
             Thread.currentThread().interrupt();
             throw new Refused(Code.CANCELLED, "the call was cancelled");
         }
+    }
+
+    /** The position after so many messages. */
+    private long endOfOldest(SinkSession queue, int count) throws Refused {
+        long end = 0;
+        for (int left = count; left > 0; ) {
+            List<Queued> page = Await.answer(queues.read(queue, end, left, 1 << 20));
+            if (page.isEmpty()) {
+                break;
+            }
+            left -= page.size();
+            end = page.getLast().seq() + 1;
+        }
+        return end;
     }
 
     private static boolean isSink(String queue) {

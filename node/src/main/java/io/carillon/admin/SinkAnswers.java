@@ -79,6 +79,7 @@ public record SinkAnswers(
                 .setPassed(status.passed())
                 .setRetries(status.retries())
                 .setLost(status.lost())
+                .setMissed(status.missed())
                 .setDeadLetters(status.deadLetters())
                 .setDropped(status.dropped())
                 .setRefused(status.refused());
@@ -119,6 +120,11 @@ public record SinkAnswers(
                                                         : Sink.State.FAILING)
                                         .setProblem(now.problem())
                                         .setSince(AdminViews.time(now.sinceMillis())));
+        if (!info.sourceProblem().isEmpty()) {
+            queue.setState(Sink.State.FAILING).setProblem(info.sourceProblem()).clearSince();
+        } else if (queue.getProblem().isEmpty()) {
+            queue.setProblem(info.sourceWarning());
+        }
         return session.paused() ? queue.setState(Sink.State.PAUSED).clearSince() : queue;
     }
 

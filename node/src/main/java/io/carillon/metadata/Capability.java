@@ -89,6 +89,10 @@ public enum Capability {
     STORED_ROSTER(FeatureLevel.V5),
     /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
     PHC_PBKDF2_HASHES(FeatureLevel.V5),
+    /** What sinks and work queues read from a stream is queued with its offset. */
+    STREAM_ORIGINS(FeatureLevel.V5),
+    /** Added partitions of a work queue wait key by key, and jobs without a key are spread. */
+    KEYED_PARTITIONS(FeatureLevel.V5),
     ;
 
     private final int level;

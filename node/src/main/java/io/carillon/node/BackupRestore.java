@@ -10,7 +10,6 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.loop.GuardedClock;
 import io.carillon.metadata.Capability;
-import io.carillon.metadata.store.LocalCopy;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.reshard.Resharder;
 import io.carillon.shard.reshard.RestoreOptions;
@@ -208,6 +207,8 @@ final class BackupRestore {
             listStreams(result);
             out.println(
                     "Stored users, tokens and bans are as in the backup: repeat later removals and revocations. Password and ACL files are left as they are.");
+            out.println(
+                    "PostgreSQL and Kafka sinks continue at their targets' positions. HTTP sinks, workers and subscribers get again what they got after the backup.");
             warnOfExpiry(
                     result, "empty the data directory and restore again with --renew-sessions");
             warnOfHeap(result.inHeap());
@@ -260,9 +261,7 @@ final class BackupRestore {
                 Store scratch =
                         RocksStore.open(
                                 directory.resolve("scratch"), Resharder.SCRATCH_SPACES, SCRATCH)) {
-            NodeRecord.check(target, shards);
-            new LocalCopy(target, NodeRecord.SPACE, target::requireFeatureLevel)
-                    .adoptLevel(backup.manifest().getFeatureLevel());
+
             // Replaying the backup's edits would overwrite newer entries of the password file.
             RestoreOptions options =
                     new RestoreOptions(
@@ -270,8 +269,14 @@ final class BackupRestore {
                             System.currentTimeMillis(),
                             renewSessions,
                             Set.of(AccessTables.FILE_EDITS));
-            Resharder.Result result = Resharder.copy(backup, target, shards, options, scratch);
-            LocalCopy.seed(target, NodeRecord.SPACE);
+            Resharder.Result result =
+                    RestoredStore.fill(
+                            backup,
+                            backup.manifest().getFeatureLevel(),
+                            target,
+                            shards,
+                            options,
+                            scratch);
             LegacyBans.restore(target, NodeRecord.SPACE, backup.legacyBans());
             target.sync();
             return result;

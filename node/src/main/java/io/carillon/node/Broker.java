@@ -39,6 +39,7 @@ import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.Canary;
 import io.carillon.node.telemetry.CanaryMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
+import io.carillon.node.telemetry.GrowthMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.LoopWatch;
 import io.carillon.node.telemetry.ProviderMetrics;
@@ -217,6 +218,8 @@ public final class Broker implements AutoCloseable {
                                             core.shards().diskSpace().budget()::borrowers),
                                     StreamMetrics.table(
                                             core.shards().features().streams(), core.time()),
+                                    GrowthMetrics.table(
+                                            () -> GrowthMetrics.pending(core.shards().features())),
                                     StreamMetrics.readers(
                                             () -> StreamMetrics.worstReaders(core.shardMetrics())),
                                     WorkQueueMetrics.table(core.shardMetrics()::workQueues)))

@@ -9,6 +9,7 @@ import io.carillon.cluster.scaling.RequestFiles;
 import io.carillon.config.CarillonConfig;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.StartException;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Store;
 import java.io.IOException;
@@ -62,6 +63,9 @@ final class ClusterExit {
                 return 1;
             }
             leave(store, held, bootstrapRecord, shards);
+            if (Backups.isCopy(config.dataDir())) {
+                RestorePoints.mark(store, shards, _ -> true, System.currentTimeMillis());
+            }
             requests.clear();
             Backups.adopt(config.dataDir());
             out.println("DONE: start the node with cluster.enabled: false now.");

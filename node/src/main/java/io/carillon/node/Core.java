@@ -40,6 +40,7 @@ import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.retained.AuthorizedRetained;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
@@ -340,6 +341,10 @@ public record Core(
         if (!config.get(ClusterKeys.ENABLED)) {
             if (volume.isPresent()) {
                 Standalone.requireOwnData(store, config.dataDir());
+                if (volume.get().isBackup()) {
+                    RestorePoints.mark(
+                            store, config.get(ClusterKeys.SHARDS), _ -> true, time.millis());
+                }
                 volume.get().adoptBackup();
             }
             return new Standalone(

@@ -15,6 +15,7 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.StartException;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.storage.Store;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -124,6 +125,11 @@ final class LoneRecovery {
             for (ShardId shard : lost) {
                 RaftLog.recoverAlone(store, self, shard);
             }
+            RestorePoints.mark(
+                    store,
+                    shards,
+                    each -> lost.contains(new ShardId(each)),
+                    System.currentTimeMillis());
             requests.addGone(gone);
             Backups.adopt(config.dataDir());
             out.println(

@@ -10,6 +10,7 @@ import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.Publication;
 import io.carillon.sink.SinkHost;
 import io.carillon.sink.Sinks;
+import io.carillon.sink.SystemSinkRuntime;
 import io.carillon.topic.TopicTrie;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,11 @@ record SinkHostAdapter(
                         core.metadata().features(),
                         core.connectors().rehearsal());
         return new Sinks(
-                core.connectors().sinks(), new SinkQueues(core.shards()), host, core.time());
+                core.connectors().sinks(),
+                new SinkQueues(core.shards()),
+                host,
+                new SystemSinkRuntime(),
+                core.time());
     }
 
     /**

@@ -11,19 +11,39 @@ import org.jspecify.annotations.Nullable;
 /**
  * When a message was queued for a sink or a work queue, and who published it. Queues keep neither,
  * so it is the first user property of the sink's copy: {@code $sink}, with {@code MILLIS:LENGTH:}
- * and then the client id of that length and the user name.
+ * and then the client id of that length and the user name. A message from a stream has {@code
+ * MILLIS@ORIGIN}.
  */
-public record Stamp(long millis, @Nullable String client, @Nullable String user) {
+public record Stamp(
+        long millis,
+        @Nullable String client,
+        @Nullable String user,
+        @Nullable StreamOrigin origin) {
     private static final byte[] HEAD = {0x26, 0, 5, '$', 's', 'i', 'n', 'k'};
     private static final int VALUE_AT = HEAD.length + Short.BYTES;
 
     /** So that both names fit into a property. */
     private static final int NAME_CHARACTERS_MAX = 8_000;
 
+    public Stamp(long millis, @Nullable String client, @Nullable String user) {
+        this(millis, client, user, null);
+    }
+
+    /** A dead letter as it returns to its queue. */
+    public static Message replayed(Message message) {
+        Stamp stamp = of(message);
+        return stamp == null || stamp.origin == null
+                ? message
+                : new Stamp(stamp.millis, stamp.client, stamp.user, stamp.origin.replayed())
+                        .on(removeFrom(message));
+    }
+
     /** The sink's copy of a message. It does not expire: what was acknowledged is passed on. */
     public Message on(Message message) {
         String id = shortened(client);
-        byte[] value = (millis + ":" + id.length() + ":" + id + shortened(user)).getBytes(UTF_8);
+        String source = origin == null ? "" : "@" + origin.encode();
+        byte[] value =
+                (millis + source + ":" + id.length() + ":" + id + shortened(user)).getBytes(UTF_8);
         byte[] others = message.properties().encoded();
         byte[] properties =
                 ByteBuffer.allocate(VALUE_AT + value.length + others.length)
@@ -68,10 +88,12 @@ public record Stamp(long millis, @Nullable String client, @Nullable String user)
             int first = value.indexOf(':');
             int second = value.indexOf(':', first + 1);
             int userAt = second + 1 + Integer.parseInt(value, first + 1, second, 10);
+            int at = value.lastIndexOf('@', first);
             return new Stamp(
-                    Long.parseLong(value, 0, first, 10),
+                    Long.parseLong(value, 0, at < 0 ? first : at, 10),
                     orNull(value.substring(second + 1, userAt)),
-                    orNull(value.substring(userAt)));
+                    orNull(value.substring(userAt)),
+                    at < 0 ? null : StreamOrigin.decode(value.substring(at + 1, first)));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             return null;
         }

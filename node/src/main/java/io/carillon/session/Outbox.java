@@ -429,15 +429,6 @@ public final class Outbox {
         return Math.max(0, committedSeq - oldestSeq());
     }
 
-    /** The oldest messages are done with, unless they were dropped meanwhile. */
-    public void passedOn(List<Queued> oldest, QueueExit exit, Effects effects) {
-        for (Queued queued : oldest) {
-            if (queued.seq() >= oldestSeq()) {
-                removeOldest(queued, exit, effects);
-            }
-        }
-    }
-
     /** Removes a message, just read from the store, that is not in flight. */
     public void remove(Queued queued, QueueExit exit, Effects effects) {
         load();

@@ -61,8 +61,8 @@ public final class DeadLetterQueues {
     }
 
     /**
-     * Moves messages, in ascending order, out of the sink's queue. Earlier messages are removed as
-     * written. A message that has already left the queue is ignored.
+     * Moves messages, in ascending order, out of the sink's queue. A message that has already left
+     * the queue is ignored.
      *
      * @return the moves that took place
      */

@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.record.RejectedMessage.Origin;
+import io.carillon.record.Stamp;
 import io.carillon.session.Outbox;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
@@ -69,15 +70,13 @@ record LeaderDeadLetters(ShardContext shard, Sessions sessions) {
         List<Move> moved = new ArrayList<>();
         for (Move move : moves) {
             Queued queued = move.queued();
-            // The target has those before it, which are at most one batch.
-            outbox(source)
-                    .removeUnsent(queued.seq(), Integer.MAX_VALUE, QueueExit.DELIVERED, effects);
-            if (queued.seq() < outbox(source).oldestSeq()) {
+            if (LeaderSinks.nextQueued(shard, source, queued.seq()) != queued.seq()) {
                 continue;
             }
             Message letter = move.letter();
             QueueExit exit = letter == null ? QueueExit.REJECTED : QueueExit.MOVED;
-            Runnable remove = () -> outbox(source).passedOn(List.of(queued), exit, effects);
+            Runnable remove =
+                    () -> outbox(source).removePeeked(queued.seq(), queued.bytes(), exit, effects);
             if (letters == null || letter == null) {
                 remove.run();
             } else {
@@ -190,7 +189,9 @@ record LeaderDeadLetters(ShardContext shard, Sessions sessions) {
                 return new Progress(count, letter.entry().seq(), true);
             }
             long seq = outbox.endSeq();
-            letters.restore(letter.entry(), message);
+            letters.restore(
+                    letter.entry(),
+                    queue.kind() == QueueKind.BRIDGE ? message : Stamp.replayed(message));
             shard.journal()
                     .whenDurable(
                             () -> {

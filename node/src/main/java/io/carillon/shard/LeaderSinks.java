@@ -13,11 +13,13 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.Timelines;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.state.SinkStates;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The queues of sinks in a shard, while this node leads it. On the shard's loop. */
 final class LeaderSinks {
@@ -71,10 +74,11 @@ final class LeaderSinks {
         SinkQueue sink = Objects.requireNonNull(client.sink());
         QueueSize size = session.outbox().size();
         long oldestMillis =
-                session.outbox().peek(0, 1, 1).stream()
+                read(sink.session, 0, 1, 1).stream()
                         .map(first -> Stamp.of(Objects.requireNonNull(first.message())))
                         .mapToLong(stamp -> stamp == null ? 0 : stamp.millis())
                         .sum();
+        SinkSources sources = new SinkSources(shard, client);
         return new SinkQueueInfo(
                 sink.session,
                 List.copyOf(session.subscriptions().keySet()),
@@ -84,7 +88,10 @@ final class LeaderSinks {
                 sink.dropped,
                 sink.refused,
                 new LeaderDeadLetters(shard, sessions).size(sink.session),
-                client.requireSubscriber().partition().layout());
+                client.requireSubscriber().partition().layout(),
+                sink.missed(sources.openGaps()),
+                sources.problem(),
+                sources.warning());
     }
 
     /** See {@link SinkQueues#enrol}. */
@@ -208,7 +215,11 @@ final class LeaderSinks {
         commands.resumeReplay(client(session));
         boolean waiting = client(session).requireSubscriber().partition().isWaiting();
         Runnable answer =
-                () -> done.complete(waiting || queue.session.paused() ? 0 : outbox.readable());
+                () ->
+                        done.complete(
+                                waiting || queue.session.paused()
+                                        ? 0
+                                        : Math.min(outbox.readable(), outbox.messages()));
         if (waiting || queue.session.paused() || outbox.readable() == 0) {
             queue.whenWoken(answer);
         } else {
@@ -217,19 +228,57 @@ final class LeaderSinks {
     }
 
     List<Queued> read(SinkSession session, long fromSeq, int entriesMax, long bytesMax) {
-        return outbox(session).peek(fromSeq, entriesMax, bytesMax);
+        Outbox outbox = outbox(session);
+        return outbox.peek(nextQueued(shard, client(session), fromSeq), entriesMax, bytesMax);
     }
 
-    /** Takes messages out; false if the sink is to pause. */
+    /** See {@link SinkQueues#hasLeft}. */
+    boolean hasLeft(SinkSession session, long seq) {
+        return nextQueued(shard, client(session), seq) != seq;
+    }
+
+    /** Dead letters, seeks and erasures take messages out of the middle of a queue. */
+    static long nextQueued(ShardContext shard, Client client, long seq) {
+        return shard.queues().nextQueued(client.requireSubscriber().session().row().session(), seq);
+    }
+
+    Timelines timelines(SinkSession session) {
+        return RestorePoints.of(shard.store(), shard.number(), session);
+    }
+
+    CompletableFuture<List<Queued>> newest(SinkSession session) {
+        Outbox outbox = outbox(session);
+        List<Queued> last = read(session, outbox.oldestSeq() + outbox.readable() - 1, 1, 1);
+        return new SinkSources(shard, client(session))
+                .newestUnread()
+                .thenApply(unread -> Stream.concat(last.stream(), unread.stream()).toList());
+    }
+
+    long written(SinkSession session, int target) {
+        SinkSession stored = queue(session).session;
+        return stored.target() == target ? stored.written() : 0;
+    }
+
+    /**
+     * Takes messages out; false if the sink is to pause, or an operator has removed some of them.
+     */
     boolean passedOn(SinkSession session, List<Queued> oldest) {
         if (!shard.journal().isOpen()) {
             throw new ShardStopped(shard.journal().refusal());
         }
         Client client = client(session);
         Outbox outbox = outbox(session);
-        outbox.passedOn(oldest, QueueExit.DELIVERED, new ClientEffects(shard, client));
+        List<Queued> queued =
+                oldest.stream()
+                        .filter(each -> nextQueued(shard, client, each.seq()) == each.seq())
+                        .toList();
+        ClientEffects effects = new ClientEffects(shard, client);
+        queued.forEach(
+                each ->
+                        outbox.removePeeked(
+                                each.seq(), each.bytes(), QueueExit.DELIVERED, effects));
         drained(client);
-        return !queue(session).session.paused();
+        return !queue(session).session.paused() && queued.size() == oldest.size();
     }
 
     /** Messages have left a sink's queue: resumes what waited for capacity. */
@@ -246,7 +295,10 @@ final class LeaderSinks {
     }
 
     private Outbox outbox(SinkSession session) {
-        return client(session).requireSubscriber().session().outbox();
+        Client client = client(session);
+        Outbox outbox = client.requireSubscriber().session().outbox();
+        outbox.removedBelow(nextQueued(shard, client, 0));
+        return outbox;
     }
 
     private SinkQueue queue(SinkSession session) {

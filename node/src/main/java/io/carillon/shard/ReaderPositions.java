@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Subscription;
@@ -16,9 +17,9 @@ import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.queue.StreamSource;
 import io.carillon.shard.replay.Assignment;
+import io.carillon.shard.replay.Prefetched;
 import io.carillon.shard.replay.StreamStart;
 import io.carillon.shard.state.Client;
-import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamLag;
@@ -35,13 +36,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures and moves the positions of a shard's durable stream readers. On the shard's loop. */
+/** Measures the lag of a shard's durable stream readers. On the shard's loop. */
 public final class ReaderPositions {
     private static final int PAUSE_TICKS = 4;
     private static final int SCANNED_MAX = 4_096;
     private static final int EVICTED_PAGE = 64;
+    private static final int SAMPLE_ENTRIES = 1_024;
+    private static final long SAMPLE_BYTES = 256 << 10;
 
     /** Sessions are measured one at a time, so many readers make a round longer but not heavier. */
     private static final long PACE_MILLIS = 200;
@@ -59,7 +63,7 @@ public final class ReaderPositions {
 
     private final ShardContext shard;
     private final Sessions sessions;
-    private final SendScheduler scheduler;
+    private final ReaderCommands commands;
     private final StreamCatalog catalog;
 
     // The current round.
@@ -76,32 +80,27 @@ public final class ReaderPositions {
     ReaderPositions(ShardContext shard, Sessions sessions, SendScheduler scheduler) {
         this.shard = shard;
         this.sessions = sessions;
-        this.scheduler = scheduler;
+        this.commands = new ReaderCommands(shard, sessions, scheduler);
         this.catalog = shard.settings().features().streams();
     }
 
-    /** Moves a session's readers of a stream, and returns how many it has. Queued messages stay. */
-    public int seek(String clientId, String stream, StreamCursor target) {
-        shard.journal().requireRoom();
-        Client client = sessions.find(clientId);
-        if (client == null || client.session == null) {
-            return 0;
-        }
-        List<String> filters =
-                client.session.streams().keySet().stream()
-                        .filter(each -> parse(each).stream().equals(stream))
-                        .toList();
-        filters.forEach(each -> move(client, each, target));
-        return filters.size();
+    public ReaderCommands commands() {
+        return commands;
     }
 
-    private void move(Client client, String filter, StreamCursor target) {
-        DurableSession session = client.requireSubscriber().session();
-        String scope = Objects.requireNonNull(session.streams().get(filter)).scope();
-        client.closeReaders();
-        new ReplayProgress(shard, session).move(filter, target.withHistory(shard.now(), scope));
-        shard.journal().commitPiggybacked();
-        scheduler.wake(client);
+    /** The messages of a stream that a session has not acknowledged, as of now. */
+    public CompletableFuture<Long> backlog(String clientId, String stream) {
+        Client client = shard.clients().get(clientId);
+        CompletableFuture<Long> sum = CompletableFuture.completedFuture(0L);
+        if (client != null && client.session != null) {
+            for (String filter : new Prefetched(client.session, stream).filters()) {
+                sum =
+                        sum.thenCombine(
+                                measure(new Reader(clientId, filter)),
+                                (before, lag) -> before + lag.map(ReaderLag::messages).orElse(0L));
+            }
+        }
+        return sum;
     }
 
     /** Called about once a second. */
@@ -216,7 +215,8 @@ public final class ReaderPositions {
         long[] offsets =
                 StreamStart.belongs(cursor, stream.id()) ? cursor.offsets() : all.position();
         Assignment assignment = client == null ? Assignment.ALL : StreamSource.assignment(client);
-        StreamLag queued = session == null ? StreamLag.NONE : queued(session, kind);
+        StreamLag queued =
+                session == null ? StreamLag.NONE : queued(session, kind, reader.filter());
         long now = shard.now();
         return catalog.store()
                 .lag(
@@ -234,22 +234,39 @@ public final class ReaderPositions {
                                                 Math.max(
                                                         unread.ageMillis(now),
                                                         queued.ageMillis(now)),
-                                                unread.retentionPercent(stream, now))));
+                                                unread.retentionPercent(stream, now),
+                                                unread.estimated() || queued.estimated())));
     }
 
-    /** What was read but not acknowledged, unless other subscriptions share the queue. */
-    private static StreamLag queued(DurableSession session, QueueKind kind) {
-        long messages =
-                session.subscriptions().size() == 1 ? session.outbox().size().messages() : 0;
-        List<Queued> first =
-                messages == 0 || kind.acceptsConnection()
-                        ? List.of()
-                        : session.outbox().peek(0, 1, 1);
-        Stamp stamp =
-                first.isEmpty()
-                        ? null
-                        : Stamp.of(Objects.requireNonNull(first.getFirst().message()));
-        return new StreamLag(messages, stamp == null ? Long.MAX_VALUE : stamp.millis(), 0, 0);
+    /** What was read but not acknowledged. A queue that other subscriptions share is sampled. */
+    private StreamLag queued(DurableSession session, QueueKind kind, String filter) {
+        long total = session.outbox().size().messages();
+        boolean shared = session.subscriptions().size() > 1;
+        if (total == 0 || (!shared && kind.acceptsConnection())) {
+            return new StreamLag(total, Long.MAX_VALUE, 0, 0, false);
+        }
+        List<Queued> sample =
+                shard.queues()
+                        .readSome(
+                                session.row().session(),
+                                0,
+                                Long.MAX_VALUE,
+                                shared ? SAMPLE_ENTRIES : 1,
+                                SAMPLE_BYTES);
+        List<Message> own =
+                sample.stream()
+                        .flatMap(each -> Stream.ofNullable(each.message()))
+                        .filter(new Prefetched(session, parse(filter).stream()).readBy(filter))
+                        .toList();
+        Stamp oldest = own.isEmpty() || kind.acceptsConnection() ? null : Stamp.of(own.getFirst());
+        boolean estimated = shared && !sample.isEmpty() && sample.size() < total;
+        long counted = shared ? own.size() : total;
+        return new StreamLag(
+                estimated ? Math.max(1, total * own.size() / sample.size()) : counted,
+                oldest == null ? Long.MAX_VALUE : oldest.millis(),
+                0,
+                0,
+                estimated);
     }
 
     /**
@@ -265,7 +282,7 @@ public final class ReaderPositions {
                             && !client.isConnected()
                             && client.session != null
                             && cursor.equals(client.session.streams().get(reader.filter()))) {
-                        move(
+                        commands.move(
                                 client,
                                 reader.filter(),
                                 StreamStart.at(

@@ -9,6 +9,7 @@ import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.Timelines;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -145,9 +146,31 @@ public final class SinkQueues {
         return ask(shardOf(session), here -> here.read(session, fromSeq, entriesMax, bytesMax));
     }
 
-    /** Takes the oldest messages out; answers false if the sink is paused by now. */
+    /** Whether that position had a message, which is no longer queued. */
+    public CompletableFuture<Boolean> hasLeft(SinkSession session, long seq) {
+        return ask(shardOf(session), here -> here.hasLeft(session, seq));
+    }
+
+    public CompletableFuture<Timelines> timelines(SinkSession session) {
+        return ask(shardOf(session), here -> here.timelines(session));
+    }
+
+    /**
+     * The last queued message, and a few of the newest that the queue has yet to read from its
+     * streams, as they would be queued.
+     */
+    public CompletableFuture<List<Queued>> newest(SinkSession session) {
+        return ask(shardOf(session), here -> here.newest(session)).thenCompose(found -> found);
+    }
+
+    /** Takes written messages out; false if the sink is paused by now, or some had left already. */
     public CompletableFuture<Boolean> passedOn(SinkSession session, List<Queued> oldest) {
         return ask(shardOf(session), here -> here.passedOn(session, oldest));
+    }
+
+    /** The last {@link #recordWritten} for that target, or 0. */
+    public CompletableFuture<Long> written(SinkSession session, int target) {
+        return ask(shardOf(session), here -> here.written(session, target));
     }
 
     /**

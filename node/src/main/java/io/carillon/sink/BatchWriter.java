@@ -1,6 +1,7 @@
 package io.carillon.sink;
 
 import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.WriteTimedOut;
@@ -10,25 +11,43 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes batches in order, and bisects a refused one until a single message remains. One thread.
+ * Writes batches in order, and takes the bad messages out of a refused one: all at once if the
+ * target can name them, or else by bisection. One thread.
  */
 final class BatchWriter {
     /** The oldest message is refused and has to be retried, within that time at the latest. */
-    record Stall(String reason, long delayMillisMax) {}
+    record Stall(String reason, long delayMillisMax) {
+        /** Whether only a later message or an operator can show who is at fault. */
+        boolean isUndecided() {
+            return delayMillisMax == Long.MAX_VALUE;
+        }
+    }
 
     private final Backlog backlog;
     private final BatchLimit limit;
     private final Diagnosis diagnosis;
     private final LongSupplier nanoTime;
 
+    /** What is left of the current batch, oldest first. Cleared if the writer has to stop. */
+    private final Deque<List<SinkMessage>> parts = new ArrayDeque<>();
+
+    /** False while bisection is looking for what a screening did not find. */
+    private boolean mayScreen;
+
+    /** A batch is then screened first, which saves the write that would fail. */
+    private boolean expectsRejections;
+
     BatchWriter(Backlog backlog, int batchMax, LongSupplier nanoTime) {
         this.backlog = backlog;
         this.limit = new BatchLimit(batchMax);
         this.diagnosis = new Diagnosis(backlog, nanoTime);
         this.nanoTime = nanoTime;
+    }
+
+    void trustRejections() {
+        diagnosis.trustRejections();
     }
 
     /** Delivers or rejects the oldest messages of the queue, until it stalls or has to stop. */
@@ -39,36 +58,38 @@ final class BatchWriter {
         } catch (IOException e) {
             diagnosis.targetFailed();
             throw e;
+        } finally {
+            parts.clear();
         }
     }
 
     private Optional<Stall> writeParts(SinkTarget target, List<SinkMessage> messages)
             throws IOException, QueueLost, InterruptedException {
-        // The ends of the pending parts, nearest first.
-        Deque<Integer> ends = new ArrayDeque<>(List.of(messages.size()));
-        int at = 0;
-        boolean proceed = true;
-        while (at < messages.size() && proceed && !backlog.isStopped()) {
-            while (ends.getFirst() <= at) {
-                ends.pop();
+        push(messages);
+        mayScreen = true;
+        boolean screenFirst = expectsRejections && target.isTransactional();
+        expectsRejections = false;
+        for (; !parts.isEmpty() && !backlog.isStopped(); screenFirst = false) {
+            List<SinkMessage> part = nextPart();
+            if (screenFirst && part.size() > 1 && rejectAll(target, part, target.screen(part))) {
+                continue;
             }
-            SinkMessage first = messages.get(at);
-            int size = diagnosis.suspects(first) ? 1 : Math.min(ends.getFirst() - at, limit.get());
-            List<SinkMessage> part = messages.subList(at, at + size);
             try {
                 deliver(target, part);
-                proceed = backlog.delivered(part);
-                at += size;
             } catch (RecordRefused e) {
-                if (size > 1) {
-                    split(ends, at, part, e.culprit());
+                if (part.size() > 1) {
+                    narrow(target, part, e);
                     continue;
                 }
-                switch (diagnosis.judge(target, first, e)) {
-                    case Diagnosis.Retry _ -> {}
+                switch (diagnosis.judge(target, part.getFirst(), e)) {
+                    case Diagnosis.Retry _ -> push(part);
                     case Diagnosis.Reject _ -> {
-                        proceed = backlog.reject(first, e.getMessage());
-                        at++;
+                        mayScreen = true;
+                        proceedIf(
+                                backlog.reject(
+                                        List.of(
+                                                new DeadLetters.Rejected(
+                                                        part.getFirst(), e.getMessage()))));
                     }
                     case Diagnosis.Wait(long millisMax) -> {
                         return Optional.of(new Stall(e.getMessage(), millisMax));
@@ -79,31 +100,88 @@ final class BatchWriter {
         return Optional.empty();
     }
 
-    private static void split(
-            Deque<Integer> ends, int at, List<SinkMessage> part, @Nullable SinkMessage culprit) {
-        ends.push(at + part.size());
-        if (culprit == null) {
-            ends.push(at + part.size() / 2);
-        } else {
-            int index = at + part.indexOf(culprit);
-            ends.push(index + 1);
-            ends.push(index);
+    private List<SinkMessage> nextPart() {
+        List<SinkMessage> next = parts.pop();
+        int size = diagnosis.suspects(next.getFirst()) ? 1 : Math.min(next.size(), limit.get());
+        push(next.subList(size, next.size()));
+        return next.subList(0, size);
+    }
+
+    private void push(List<SinkMessage> part) {
+        if (!part.isEmpty()) {
+            parts.push(part);
         }
     }
 
+    private void proceedIf(boolean allowed) {
+        if (!allowed) {
+            parts.clear();
+        }
+    }
+
+    /** Replaces a refused part by smaller ones. */
+    private void narrow(SinkTarget target, List<SinkMessage> part, RecordRefused refusal)
+            throws IOException, QueueLost, InterruptedException {
+        Screening screening = refusal.screening();
+        if (screening.refused().isEmpty()
+                && mayScreen
+                && refusal.blame() != RecordRefused.Blame.UNCLEAR) {
+            screening = target.screen(diagnosis.withoutDelivered(part));
+        }
+        mayScreen = rejectAll(target, part, screening);
+        if (mayScreen) {
+            return;
+        }
+        SinkMessage culprit =
+                (screening.refused().isEmpty() ? refusal : screening.refused().getFirst())
+                        .culprit();
+        int from = culprit == null ? part.size() / 2 : part.indexOf(culprit);
+        int to = culprit == null ? from : from + 1;
+        push(part.subList(to, part.size()));
+        push(part.subList(from, to));
+        push(part.subList(0, from));
+    }
+
+    /**
+     * Rejects the messages that a screening proves to be bad. False, and without effect, if there
+     * is none.
+     */
+    private boolean rejectAll(SinkTarget target, List<SinkMessage> part, Screening screening)
+            throws IOException, QueueLost, InterruptedException {
+        Screening proven = diagnosis.confirm(target, part, screening);
+        if (proven.refused().isEmpty()) {
+            return false;
+        }
+        expectsRejections = true;
+        boolean proceed =
+                backlog.reject(proven.refused().stream().map(DeadLetters.Rejected::of).toList());
+        if (proven.rest() == Screening.Rest.STORED) {
+            accepted(proven.others(part));
+        } else {
+            push(proven.others(part));
+        }
+        proceedIf(proceed);
+        return true;
+    }
+
     private void deliver(SinkTarget target, List<SinkMessage> part)
-            throws IOException, RecordRefused {
+            throws IOException, RecordRefused, QueueLost, InterruptedException {
         List<SinkMessage> unsent = diagnosis.withoutDelivered(part);
         long began = nanoTime.getAsLong();
         try {
             if (!unsent.isEmpty()) {
-                target.write(unsent);
+                target.write(unsent, backlog.offsets(unsent));
             }
         } catch (WriteTimedOut e) {
             limit.timedOut(unsent.size(), nanoTime.getAsLong() - began);
             throw e;
         }
         limit.succeeded(unsent.size(), nanoTime.getAsLong() - began);
+        accepted(part);
+    }
+
+    private void accepted(List<SinkMessage> part) throws QueueLost, InterruptedException {
         diagnosis.accepted(part.getLast());
+        proceedIf(backlog.delivered(part));
     }
 }

@@ -1,7 +1,5 @@
 package io.carillon.sink;
 
-import static io.carillon.sink.QueueLost.await;
-
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.WhenFull;
 import io.carillon.mqtt.codec.ForwardedProperties;
@@ -18,6 +16,7 @@ import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.SinkMessage;
 import java.io.IOException;
 import java.time.Instant;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,42 +39,50 @@ final class DeadLetters {
 
     private final SinkSetup sink;
     private boolean loggedKept;
-    private long loggedNanos = System.nanoTime() - LOG_EVERY_NANOS;
+    private long loggedNanos;
 
     DeadLetters(SinkSetup sink) {
         this.sink = sink;
+        this.loggedNanos = sink.runtime().nanoTime() - LOG_EVERY_NANOS;
     }
 
     /** A message that the target does not have and will not get. */
-    record Rejected(SinkMessage message, String reason) {}
+    record Rejected(SinkMessage message, String reason) {
+        static Rejected of(RecordRefused refusal) {
+            return new Rejected(refusal.requireCulprit(), refusal.getMessage());
+        }
+    }
 
     /**
-     * Durably moves messages, in ascending order, out of the sink's queue. Every earlier message
-     * must be in the target, and the target's position must not pass these before this returns.
+     * Durably moves messages, in ascending order, out of the sink's queue. The target's position
+     * must not pass these before this returns.
      *
+     * @return false if an operator had removed some of them
      * @throws IOException if the dead-letter queue is full; the first messages may have been moved
      */
-    void add(SinkSession queue, List<Rejected> rejected)
+    boolean add(SinkSession queue, List<Rejected> rejected)
             throws IOException, QueueLost, InterruptedException {
         DeadLetterQueues queues = sink.queues().deadLetters();
         int from = 0;
+        int moved = 0;
         while (from < rejected.size()) {
             List<Rejected> page =
                     rejected.subList(
                             from, Math.min(rejected.size(), from + DeadLetterQueues.PAGE_MAX));
-            List<Move> moves = plan(page, await(queues.size(queue.clientId())));
+            List<Move> moves = plan(page, sink.await(queues.size(queue.clientId())));
             if (moves.isEmpty()) {
                 throw new IOException(
                         "the dead-letter queue is full: replay or purge it with carillonctl sink dead-letters, or raise the limits in sinks.%s.deadLetterQueue"
                                 .formatted(sink.name()));
             }
-            for (Rejected each : page.subList(0, moves.size())) {
-                publish(each);
-            }
-            count(await(queues.add(queue, moves)));
+            publish(page.subList(0, moves.size()));
+            List<Move> done = sink.await(queues.add(queue, moves));
+            count(done);
+            moved += done.size();
             log(page.get(moves.size() - 1), moves.getLast().letter() != null);
             from += moves.size();
         }
+        return moved == rejected.size();
     }
 
     /** Decides which messages are stored and which dropped; stops at the first that has to wait. */
@@ -108,33 +116,42 @@ final class DeadLetters {
         }
     }
 
-    private void publish(Rejected rejected) throws IOException, QueueLost, InterruptedException {
+    private void publish(List<Rejected> page) throws IOException, QueueLost, InterruptedException {
         Optional<Topic> topic = sink.config().deadLetters();
-        // A dead letter of a dead letter could loop between two sinks.
-        if (topic.isEmpty()
-                || QueueKind.reservedFor(Objects.toString(rejected.message().stamp().client(), ""))
-                        == QueueKind.SINK) {
+        if (topic.isEmpty()) {
             return;
         }
-        Publication letter =
-                new Publication(
-                        letter(topic.get(), rejected.message(), rejected.reason()),
-                        QoS.AT_LEAST_ONCE,
-                        false,
-                        QueueKind.SINK.clientId(sink.name()));
-        PublishOutcome outcome = await(sink.host().publish(letter));
-        // A subscriber's full queue is that subscriber's loss.
-        if (outcome.needsRetry()) {
-            throw new IOException(
-                    "a dead letter can't be published to " + topic.get() + " now: " + outcome);
+        List<CompletableFuture<PublishOutcome>> outcomes = new ArrayList<>();
+        for (Rejected each : page) {
+            // A dead letter of a dead letter could loop between two sinks.
+            if (QueueKind.reservedFor(Objects.toString(each.message().stamp().client(), ""))
+                    != QueueKind.SINK) {
+                Message letter = letter(topic.get(), each.message(), each.reason());
+                outcomes.add(
+                        sink.host()
+                                .publish(
+                                        new Publication(
+                                                letter,
+                                                QoS.AT_LEAST_ONCE,
+                                                false,
+                                                QueueKind.SINK.clientId(sink.name()))));
+            }
+        }
+        for (CompletableFuture<PublishOutcome> each : outcomes) {
+            PublishOutcome outcome = sink.await(each);
+            // A subscriber's full queue is that subscriber's loss.
+            if (outcome.needsRetry()) {
+                throw new IOException(
+                        "a dead letter can't be published to " + topic.get() + " now: " + outcome);
+            }
         }
     }
 
     private void log(Rejected rejected, boolean kept) {
-        if (System.nanoTime() - loggedNanos < LOG_EVERY_NANOS && kept == loggedKept) {
+        if (sink.runtime().nanoTime() - loggedNanos < LOG_EVERY_NANOS && kept == loggedKept) {
             return;
         }
-        loggedNanos = System.nanoTime();
+        loggedNanos = sink.runtime().nanoTime();
         loggedKept = kept;
         LOG.warn(
                 "sink {}: a message on {} was rejected ({}) and is {}; logged at most once a minute",

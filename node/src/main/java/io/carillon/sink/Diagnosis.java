@@ -2,6 +2,7 @@ package io.carillon.sink;
 
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.RecordRefused.Blame;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.SequencedMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ final class Diagnosis {
     private static final long WAIT_MILLIS_MIN = 200;
     private static final long WITNESS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PROVEN_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long TRUST_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int REMEMBERED_MAX = 1_024;
 
     /** What to do with a refused message. */
@@ -78,6 +81,9 @@ final class Diagnosis {
     private @Nullable Witness witness;
     private int rejectedInARow;
 
+    /** When a refusal was last taken on an operator's word; null unless that still applies. */
+    private @Nullable Long trustedNanos;
+
     /** Messages up to here have spent their grace period behind an earlier suspect. */
     private long gracedSeq = -1;
 
@@ -104,6 +110,43 @@ final class Diagnosis {
         current = null;
         witness = null;
         rejectedInARow = 0;
+        trustedNanos = null;
+    }
+
+    /** Needs no witness until the target accepts a message, or has refused none for a minute. */
+    void trustRejections() {
+        trustedNanos = nanoTime.getAsLong();
+    }
+
+    private boolean renewTrust() {
+        trustedNanos =
+                trustedNanos != null && age(trustedNanos) < TRUST_NANOS
+                        ? nanoTime.getAsLong()
+                        : null;
+        return trustedNanos != null;
+    }
+
+    /** The refusals of a screened batch that are their messages' fault. */
+    Screening confirm(SinkTarget target, List<SinkMessage> batch, Screening screening) {
+        if (screening.refused().isEmpty()
+                || screening.rest() == Screening.Rest.STORED
+                || renewTrust()) {
+            return screening;
+        }
+        List<SinkMessage> others = screening.others(batch);
+        long acceptedSeq =
+                screening.rest() == Screening.Rest.UNTESTED || others.isEmpty()
+                        ? -1
+                        : others.getLast().queued().seq();
+        Predicate<RecordRefused> isProven =
+                refusal -> {
+                    long seq = refusal.requireCulprit().queued().seq();
+                    return refusal.blame() == Blame.CERTAIN
+                            || seq < acceptedSeq
+                            || hasWitness(target, seq, refusal);
+                };
+        return new Screening(
+                screening.refused().stream().filter(isProven).toList(), screening.rest());
     }
 
     /** An outage invalidates the evidence. A verdict stands: it may await dead-letter capacity. */
@@ -122,12 +165,12 @@ final class Diagnosis {
                         ? current
                         : new Suspect(message.queued().seq());
         current = suspect;
-        if (refusal.blame() == Blame.CERTAIN || suspect.rejected) {
+        if (refusal.blame() == Blame.CERTAIN || suspect.rejected || renewTrust()) {
             return new Reject();
         }
         suspect.failures++;
         boolean unclear = refusal.blame() == Blame.UNCLEAR;
-        if (suspect.witnessed || hasWitness(target, suspect, refusal)) {
+        if (suspect.witnessed || hasWitness(target, suspect.seq, refusal)) {
             return unclear && ++suspect.failuresAfterWitness < UNCLEAR_ATTEMPTS
                     ? new Retry()
                     : reject(suspect, refusal);
@@ -148,9 +191,9 @@ final class Diagnosis {
     }
 
     /** A witness that was rolled back expires, since it can be probed again. */
-    private boolean hasWitness(SinkTarget target, Suspect suspect, RecordRefused refusal) {
+    private boolean hasWitness(SinkTarget target, long seq, RecordRefused refusal) {
         return witness != null
-                && suspect.seq < witness.seq()
+                && seq < witness.seq()
                 && witness.code().equals(refusal.code())
                 && (!target.isTransactional() || age(witness.nanos()) < WITNESS_NANOS);
     }

@@ -1,7 +1,5 @@
 package io.carillon.sink;
 
-import static io.carillon.sink.QueueLost.await;
-
 import io.carillon.config.sink.WhenFull;
 import io.carillon.metadata.Capability;
 import io.carillon.shard.api.PartitionLayout;
@@ -28,12 +26,13 @@ final class RunningSink {
      */
     private record Worker(
             SinkPump pump,
-            Thread thread,
+            CompletableFuture<?> ended,
             long revision,
             CompletableFuture<SinkSession> subscribed) {}
 
     private final Map<Integer, Worker> workers = new HashMap<>();
     private boolean warned;
+    private String overlap = "";
     private boolean settled;
 
     /**
@@ -44,8 +43,9 @@ final class RunningSink {
      */
     void reconcile(SinkSetup sink, List<SinkQueueInfo> own, boolean isCurrent)
             throws QueueLost, InterruptedException {
-        workers.values().removeIf(each -> !each.thread().isAlive());
+        workers.values().removeIf(each -> each.ended().isDone());
         sink.status().seen(own, sink.clock().millis());
+        warnOfOverlap(sink, own);
         Map<Integer, SinkSession> led = ledQueues(sink, own);
         sink.status().skips().retainOnly(List.copyOf(led.values()));
         workers.forEach(
@@ -64,6 +64,15 @@ final class RunningSink {
         }
     }
 
+    /** The API rejects overlapping filters, but a file or a later stream can still cause them. */
+    private void warnOfOverlap(SinkSetup sink, List<SinkQueueInfo> own) {
+        String now = own.isEmpty() ? "" : own.getFirst().sourceWarning();
+        if (!now.isEmpty() && !now.equals(overlap)) {
+            LOG.warn("sink {}: {}", sink.name(), now);
+        }
+        overlap = now;
+    }
+
     /** Whether the queues on this node receive the messages that the definition selects. */
     boolean isSettled() {
         return settled;
@@ -73,13 +82,12 @@ final class RunningSink {
     boolean stop() {
         workers.values().forEach(each -> each.pump().stop());
         settled = true;
-        return workers.values().stream().noneMatch(each -> each.thread().isAlive());
+        return workers.values().stream().allMatch(each -> each.ended().isDone());
     }
 
-    void join() throws InterruptedException {
-        for (Worker each : workers.values()) {
-            each.thread().join();
-        }
+    CompletableFuture<?> ended() {
+        return CompletableFuture.allOf(
+                workers.values().stream().map(Worker::ended).toArray(CompletableFuture<?>[]::new));
     }
 
     private static Worker update(@Nullable Worker worker, SinkSetup sink, SinkSession session) {
@@ -92,7 +100,7 @@ final class RunningSink {
             worker.pump().stop();
             return new Worker(
                     worker.pump(),
-                    worker.thread(),
+                    worker.ended(),
                     revision,
                     sink.queues().enrol(session, sink.subscriptions()));
         }
@@ -111,15 +119,15 @@ final class RunningSink {
                 () -> {
                     if (skip != null) {
                         new Skipper(sink, session).run(skip);
+                        if (skip.rejected()) {
+                            pump.trustRejections();
+                        }
                     }
                     pump.run(subscribed);
                 };
-        Thread thread =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("sink-" + sink.name() + "-" + session.index())
-                        .start(work);
-        return new Worker(pump, thread, sink.definition().revision(), subscribed);
+        CompletableFuture<?> ended =
+                sink.runtime().start("sink-" + sink.name() + "-" + session.index(), work);
+        return new Worker(pump, ended, sink.definition().revision(), subscribed);
     }
 
     /** The queues that exist on this node or are to be created here, by index. */
@@ -153,7 +161,7 @@ final class RunningSink {
         for (int index = 0; index < (known ? layout.target() : configured); index++) {
             String id =
                     SinkSession.clientId(sink.name(), index, known ? layout.base() : configured);
-            if (!sessions.containsKey(index) && await(sink.queues().leads(id))) {
+            if (!sessions.containsKey(index) && sink.await(sink.queues().leads(id))) {
                 int base = known || index == 0 ? layout.base() : storedParallel(sink, initial);
                 if (known || index < base) {
                     sessions.put(index, sink.newSession(index, base));

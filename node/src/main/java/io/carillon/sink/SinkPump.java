@@ -1,24 +1,21 @@
 package io.carillon.sink;
 
-import static io.carillon.sink.QueueLost.await;
-
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.record.Queued;
 import io.carillon.remote.BackOff;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
-import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RetryLater;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -46,12 +43,14 @@ final class SinkPump {
     private final BackOff backOff;
     private final Backlog backlog = new ShardBacklog();
     private final BatchWriter writer;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
     private SinkSession session;
 
-    /** Whether the target keeps a position, which the queue then records too. */
-    private boolean transactional;
+    /** Null unless the target keeps a position, which the queue then records too. */
+    private @Nullable TargetProgress progress;
+
+    private boolean loggedRestore;
 
     /**
      * Servers and poolers close idle connections, so the first failure after a success is retried
@@ -67,30 +66,39 @@ final class SinkPump {
         this.queues = sink.queues();
         this.batch = sink.config().batch();
         this.deadLetters = new DeadLetters(sink);
-        this.backOff = new BackOff(sink.config().retryMillisMax(), new Random());
+        this.backOff = new BackOff(sink.config().retryMillisMax(), sink.runtime().random());
         this.session = wanted;
         this.writer =
                 new BatchWriter(
                         backlog,
                         sink.config().target().takesBatches() ? batch.messagesMax() : 1,
-                        System::nanoTime);
+                        sink.runtime()::nanoTime);
     }
 
     /** Has it end once what is being written is done. Any thread. */
     void stop() {
-        stopped.countDown();
+        stopped.complete(true);
+    }
+
+    /** Before it runs: an operator has said that the messages are at fault. */
+    void trustRejections() {
+        writer.trustRejections();
+    }
+
+    private void sleep(long millis) throws InterruptedException {
+        sink.runtime().await(stopped, millis);
     }
 
     private boolean isStopped() {
-        return stopped.getCount() == 0;
+        return stopped.isDone();
     }
 
     /** Runs until it is stopped or the queue is lost. */
     void run(CompletableFuture<SinkSession> subscribed) {
         try {
-            session = await(subscribed);
+            session = sink.await(subscribed);
             if (sink.host().rehearsal()) {
-                stopped.await();
+                sleep(Long.MAX_VALUE);
             }
 
             while (!isStopped()) {
@@ -114,16 +122,16 @@ final class SinkPump {
         long delayMillis;
         boolean connected = false;
         try (SinkTarget target =
-                SinkTargets.open(sink.config(), session.queueId(), sink.config().timeoutMillis())) {
-            transactional = target.isTransactional();
-            resume(target.position());
+                sink.runtime()
+                        .open(sink.config(), session.queueId(), sink.config().timeoutMillis())) {
+            resume(target);
             connected = true;
             while (!isStopped()) {
-                passOn(target, nextBatch());
+                passOn(target, unwritten(target, nextBatch()));
             }
             return;
         } catch (IOException e) {
-            if (connected && transactional && mayReconnect && !(e instanceof WriteTimedOut)) {
+            if (connected && progress != null && mayReconnect && !(e instanceof WriteTimedOut)) {
                 LOG.debug("sink {}: {}; reconnecting", sink.name(), e.getMessage());
                 mayReconnect = false;
                 return;
@@ -136,22 +144,19 @@ final class SinkPump {
             delayMillis = backOff.next();
             failed(e.toString(), delayMillis);
         }
-        var _ = stopped.await(delayMillis, TimeUnit.MILLISECONDS);
+        sleep(delayMillis);
     }
 
     /** Goes on where the target is, if it is at a message of this queue. */
-    private void resume(Optional<Position> stored) throws QueueLost, InterruptedException {
+    private void resume(SinkTarget target) throws IOException, QueueLost, InterruptedException {
         // A deposed leader lacks the newest messages, and would misread the position.
-        if (transactional) {
-            await(queues.confirm(session));
-            checkForLoss(stored.map(Position::next).orElse(0L));
-        }
-        if (stored.isPresent()) {
-            Position position = stored.get();
-            List<SinkMessage> last = backlog.read(position.next() - 1, 1);
-            if (!last.isEmpty() && last.getFirst().position().equals(position)) {
-                removeBelow(position.next());
-            }
+        if (target.isTransactional()) {
+            sink.await(queues.confirm(session));
+            TargetProgress stored = new TargetProgress(sink, session, target);
+            progress = stored;
+            long verifiedEnd = stored.verifiedEnd();
+            checkForLoss(stored, verifiedEnd);
+            removeBelow(target, verifiedEnd);
         }
         // A write that failed is not mended by connecting: then the next one tells.
         if (sink.status().condition(session.index()).isEmpty() || backlog.read(0, 1).isEmpty()) {
@@ -160,8 +165,15 @@ final class SinkPump {
     }
 
     /** A target whose position has moved backwards has lost what it had committed. */
-    private void checkForLoss(long position) throws QueueLost, InterruptedException {
-        long written = await(queues.recordWritten(session, sink.targetId(), position));
+    private void checkForLoss(TargetProgress stored, long verifiedEnd)
+            throws QueueLost, InterruptedException {
+        long written = sink.await(queues.written(session, sink.targetId()));
+        long position = stored.reached(written);
+        sink.await(
+                queues.recordWritten(
+                        session,
+                        sink.targetId(),
+                        Math.max(verifiedEnd, Math.min(written, position))));
         if (written > position) {
             sink.status().lost.add(written - position);
             LOG.error(
@@ -174,16 +186,47 @@ final class SinkPump {
         }
     }
 
-    private void removeBelow(long endSeq) throws QueueLost, InterruptedException {
-        List<Queued> written;
+    private void removeBelow(SinkTarget target, long endSeq)
+            throws IOException, QueueLost, InterruptedException {
+        List<SinkMessage> written;
         do {
             written =
                     backlog.read(0, batch.messagesMax()).stream()
-                            .map(SinkMessage::queued)
-                            .filter(each -> each.seq() < endSeq)
+                            .filter(each -> each.queued().seq() < endSeq)
                             .toList();
-            await(queues.passedOn(session, written));
+            remove(unwritten(target, written));
         } while (!written.isEmpty());
+    }
+
+    /**
+     * Removes what the target got after the backup that the queue was restored from, and returns
+     * the rest.
+     */
+    private List<SinkMessage> unwritten(SinkTarget target, List<SinkMessage> messages)
+            throws IOException, QueueLost, InterruptedException {
+        TargetProgress stored = progress;
+        if (stored == null || messages.stream().noneMatch(stored::passedAfterBackup)) {
+            return messages;
+        }
+        if (!loggedRestore) {
+            loggedRestore = true;
+            LOG.info(
+                    "sink {}: {} was restored from a backup; skipping the messages that the target's position has passed since",
+                    sink.name(),
+                    session.clientId());
+        }
+        List<SinkMessage> passed = messages.stream().filter(stored::passedAfterBackup).toList();
+        // The position has also passed dead letters, which the backup lacks.
+        Screening screening = target.screenWritten(passed);
+        deadLetters.add(
+                session, screening.refused().stream().map(DeadLetters.Rejected::of).toList());
+        remove(screening.others(passed));
+        return messages.stream().filter(each -> !stored.passedAfterBackup(each)).toList();
+    }
+
+    private boolean remove(List<SinkMessage> messages) throws QueueLost, InterruptedException {
+        return sink.await(
+                queues.passedOn(session, messages.stream().map(SinkMessage::queued).toList()));
     }
 
     /**
@@ -195,7 +238,7 @@ final class SinkPump {
             return List.of();
         }
         if (waiting < batch.messagesMax() && sink.config().target().takesBatches()) {
-            var _ = stopped.await(batch.ageMillisMax(), TimeUnit.MILLISECONDS);
+            sleep(batch.ageMillisMax());
         }
         List<SinkMessage> messages = backlog.read(0, batch.messagesMax());
         // Messages published after a change must not go to the previous target.
@@ -203,9 +246,8 @@ final class SinkPump {
     }
 
     private long awaitMessages() throws QueueLost, InterruptedException {
-        return await(
-                queues.awaitMessages(session)
-                        .completeOnTimeout(0L, IDLE_MILLIS, TimeUnit.MILLISECONDS));
+        CompletableFuture<Long> count = queues.awaitMessages(session);
+        return sink.runtime().await(count, IDLE_MILLIS) ? sink.await(count) : 0;
     }
 
     private void passOn(SinkTarget target, List<SinkMessage> messages)
@@ -213,8 +255,12 @@ final class SinkPump {
         Optional<BatchWriter.Stall> stall = writer.write(target, messages);
         if (stall.isPresent()) {
             long delayMillis = Math.min(backOff.next(), stall.get().delayMillisMax());
-            failed(stall.get().reason(), delayMillis);
-            var _ = stopped.await(delayMillis, TimeUnit.MILLISECONDS);
+            String advice =
+                    "; fix the target or, if the messages are at fault, run: carillonctl sink skip "
+                            + sink.name()
+                            + " --rejected";
+            failed(stall.get().reason() + (stall.get().isUndecided() ? advice : ""), delayMillis);
+            sleep(delayMillis);
         } else if (messages.isEmpty() && !isWorking() && backlog.read(0, 1).isEmpty()) {
             works(); // the refused messages were purged
         }
@@ -260,8 +306,22 @@ final class SinkPump {
         @Override
         public List<SinkMessage> read(long fromSeq, int max)
                 throws QueueLost, InterruptedException {
+            return toMessages(sink.await(queues.read(session, fromSeq, max, batch.bytesMax())));
+        }
+
+        @Override
+        public List<SinkMessage> newest() throws QueueLost, InterruptedException {
+            return toMessages(sink.await(queues.newest(session)));
+        }
+
+        @Override
+        public Map<String, Long> offsets(List<SinkMessage> messages) {
+            return progress == null ? Map.of() : progress.after(messages);
+        }
+
+        private List<SinkMessage> toMessages(List<Queued> entries) {
             long now = sink.clock().millis();
-            return await(queues.read(session, fromSeq, max, batch.bytesMax())).stream()
+            return entries.stream()
                     .map(queued -> new SinkMessage(session.queueId(), session.index(), queued, now))
                     .toList();
         }
@@ -275,25 +335,23 @@ final class SinkPump {
         public boolean delivered(List<SinkMessage> oldest) throws QueueLost, InterruptedException {
             sink.status().passed.add(oldest.size());
             mayReconnect = true;
-            if (transactional) { // not awaited: the shard runs it before the removal
+            if (progress != null) {
+                progress.stored(oldest);
+                // Not awaited: the shard runs it before the removal
                 var _ =
                         queues.recordWritten(
                                 session, sink.targetId(), oldest.getLast().queued().seq() + 1);
             }
+            works();
             return remove(oldest);
         }
 
         @Override
-        public boolean reject(SinkMessage oldest, String reason)
+        public boolean reject(List<DeadLetters.Rejected> rejected)
                 throws IOException, QueueLost, InterruptedException {
-            deadLetters.add(session, List.of(new DeadLetters.Rejected(oldest, reason)));
-            return remove(List.of(oldest));
-        }
-
-        private boolean remove(List<SinkMessage> oldest) throws QueueLost, InterruptedException {
+            boolean wereQueued = deadLetters.add(session, rejected);
             works();
-            return await(
-                    queues.passedOn(session, oldest.stream().map(SinkMessage::queued).toList()));
+            return remove(List.of()) && wereQueued;
         }
 
         @Override

@@ -10,10 +10,10 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A configured sink with what all of its queues share. */
 record SinkSetup(
@@ -21,6 +21,7 @@ record SinkSetup(
         SinkStatus status,
         SinkQueues queues,
         SinkHost host,
+        SinkRuntime runtime,
         InstantSource clock) {
     SinkConfig config() {
         return definition.config();
@@ -42,7 +43,7 @@ record SinkSetup(
 
     /** The queue as it would be if it were new. */
     SinkSession newSession(int index, int parallel) {
-        String queueId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+        String queueId = HexFormat.of().toHexDigits(runtime.random().nextLong());
         return new SinkSession(
                 name(),
                 index,
@@ -58,5 +59,10 @@ record SinkSetup(
     /** A target chosen through the API has not lost what was written to the previous one. */
     int targetId() {
         return definition.isReadOnly() ? 0 : config().target().address().hashCode();
+    }
+
+    /** The response of a shard. */
+    <T> T await(CompletableFuture<T> response) throws QueueLost, InterruptedException {
+        return QueueLost.await(runtime, response);
     }
 }

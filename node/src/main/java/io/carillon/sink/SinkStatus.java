@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The numbers and problems of one sink at this node, for operators and metrics. */
 @AnyThread
@@ -18,6 +19,7 @@ public final class SinkStatus {
     final LongAdder deadLetters = new LongAdder();
     final LongAdder dropped = new LongAdder();
     private final LongAdder refused = new LongAdder();
+    private final LongAdder missed = new LongAdder();
     private final Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
     private volatile List<SinkQueueInfo> queues = List.of();
     private volatile long oldestAgeMillis;
@@ -43,9 +45,16 @@ public final class SinkStatus {
         return passed.sum();
     }
 
-    /** Messages that the target had committed and no longer has, at most. */
+    /**
+     * Messages that the target had committed and no longer has, and those {@link #missed}; at most.
+     */
     public long lost() {
-        return lost.sum();
+        return lost.sum() + missed.sum();
+    }
+
+    /** Messages that left a source stream unread, at most. */
+    public long missed() {
+        return missed.sum();
     }
 
     public long retries() {
@@ -79,7 +88,15 @@ public final class SinkStatus {
     }
 
     public long failingQueues() {
-        return conditions.values().stream().filter(each -> !each.works()).count();
+        return Stream.concat(
+                        conditions.entrySet().stream()
+                                .filter(each -> !each.getValue().works())
+                                .map(Map.Entry::getKey),
+                        queues.stream()
+                                .filter(each -> !each.sourceProblem().isEmpty())
+                                .map(each -> each.session().index()))
+                .distinct()
+                .count();
     }
 
     void set(int index, String problem, long nowMillis) {
@@ -101,6 +118,7 @@ public final class SinkStatus {
         for (SinkQueueInfo queue : now) {
             dropped.add(growth(queue, SinkQueueInfo::dropped));
             refused.add(growth(queue, SinkQueueInfo::refused));
+            missed.add(growth(queue, SinkQueueInfo::missed));
         }
         queues = now;
         oldestAgeMillis =

@@ -18,6 +18,7 @@ import io.carillon.sink.kafka.KafkaTarget;
 import io.carillon.sink.postgres.PostgresTarget;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** Opens the target of a sink. The classes of a library are loaded only when a sink needs them. */
 public final class SinkTargets {
@@ -62,7 +63,7 @@ public final class SinkTargets {
                 target.probe(test);
                 return "written and rolled back";
             }
-            return target.write(List.of(test));
+            return target.write(List.of(test), Map.of());
         }
     }
 }

@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +42,12 @@ public final class Sinks implements AutoCloseable {
     private final Definitions<SinkConfig> definitions;
     private final SinkQueues queues;
     private final SinkHost host;
+    private final SinkRuntime runtime;
     private final InstantSource clock;
     private final Map<String, SinkStatus> statuses = new ConcurrentHashMap<>();
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
-    private final Semaphore wakeUps = new Semaphore(0);
-    private final Thread supervisor = Thread.ofVirtual().name("sinks").unstarted(this::supervise);
+    private volatile CompletableFuture<Boolean> wakeUp = new CompletableFuture<>();
+    private volatile @Nullable CompletableFuture<?> supervisor;
     private volatile boolean closed;
 
     /** Confined to the supervisor. Includes deleted sinks until their pumps have exited. */
@@ -56,7 +57,9 @@ public final class Sinks implements AutoCloseable {
             Definitions<SinkConfig> definitions,
             SinkQueues queues,
             SinkHost host,
+            SinkRuntime runtime,
             InstantSource clock) {
+        this.runtime = runtime;
         this.definitions = definitions;
         this.queues = queues;
         this.host = host;
@@ -72,10 +75,10 @@ public final class Sinks implements AutoCloseable {
     }
 
     private synchronized void wake() {
-        if (supervisor.getState() == Thread.State.NEW) {
-            supervisor.start();
+        if (supervisor == null) {
+            supervisor = runtime.start("sinks", this::supervise);
         }
-        wakeUps.release();
+        wakeUp.complete(true);
     }
 
     /** The status of each defined sink, by name. */
@@ -108,19 +111,14 @@ public final class Sinks implements AutoCloseable {
             while (!closed) {
                 reconcile();
                 waiters.removeIf(each -> each.applied().isDone());
-                if (running.isEmpty() && waiters.isEmpty() && definitions.all().isEmpty()) {
-                    wakeUps.acquire();
-                } else {
-                    var _ =
-                            wakeUps.tryAcquire(
-                                    waiters.isEmpty() ? POLL_MILLIS : AWAITED_POLL_MILLIS,
-                                    TimeUnit.MILLISECONDS);
-                }
-                wakeUps.drainPermits();
+                boolean idle = running.isEmpty() && definitions.all().isEmpty();
+                long pollMillis = idle ? Long.MAX_VALUE : POLL_MILLIS;
+                runtime.await(wakeUp, waiters.isEmpty() ? pollMillis : AWAITED_POLL_MILLIS);
+                wakeUp = new CompletableFuture<>();
             }
             running.values().forEach(RunningSink::stop);
             for (RunningSink sink : running.values()) {
-                sink.join();
+                runtime.await(sink.ended(), Long.MAX_VALUE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -135,12 +133,14 @@ public final class Sinks implements AutoCloseable {
         running.entrySet()
                 .removeIf(each -> !defined.containsKey(each.getKey()) && each.getValue().stop());
         try {
-            List<SinkQueueInfo> here = defined.isEmpty() ? List.of() : await(queues.describe());
+            List<SinkQueueInfo> here =
+                    defined.isEmpty() ? List.of() : await(runtime, queues.describe());
             migrate(here);
             for (Definition<SinkConfig> sink : defined.values()) {
                 running.computeIfAbsent(sink.name(), _ -> new RunningSink())
                         .reconcile(
-                                new SinkSetup(sink, status(sink.name()), queues, host, clock),
+                                new SinkSetup(
+                                        sink, status(sink.name()), queues, host, runtime, clock),
                                 here.stream()
                                         .filter(each -> each.session().sink().equals(sink.name()))
                                         .toList(),
@@ -193,10 +193,11 @@ public final class Sinks implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        wakeUps.release();
+        wakeUp.complete(true);
         try {
-            if (supervisor.isAlive()) {
-                var _ = supervisor.join(STOP_TIME_MAX);
+            CompletableFuture<?> ended = supervisor;
+            if (ended != null) {
+                runtime.await(ended, STOP_TIME_MAX.toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

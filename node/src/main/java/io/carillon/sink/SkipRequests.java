@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class SkipRequests {
-    /** It names a position, so it never affects later messages, however late it is carried out. */
-    record Request(long endSeq, CompletableFuture<Integer> skipped) {}
+    /**
+     * It names a position, so it never affects later messages, however late it is carried out. With
+     * {@code rejected}, the next pump also skips what the target rejects.
+     */
+    record Request(long endSeq, boolean rejected, CompletableFuture<Integer> skipped) {}
 
     private final Map<String, Request> byQueue = new ConcurrentHashMap<>();
 
@@ -22,12 +25,23 @@ public final class SkipRequests {
 
     /** Asks to skip the messages below a position; completes with how many were skipped. */
     public CompletableFuture<Integer> add(SinkSession queue, long endSeq) {
+        return merge(queue, endSeq, false).skipped();
+    }
+
+    /** Asks to skip what the target rejects, until it accepts a message. */
+    public void addRejected(SinkSession queue) {
+        merge(queue, 0, true);
+    }
+
+    private Request merge(SinkSession queue, long endSeq, boolean rejected) {
         return byQueue.merge(
-                        queue.queueId(),
-                        new Request(endSeq, new CompletableFuture<>()),
-                        (earlier, _) ->
-                                new Request(Math.max(earlier.endSeq(), endSeq), earlier.skipped()))
-                .skipped();
+                queue.queueId(),
+                new Request(endSeq, rejected, new CompletableFuture<>()),
+                (earlier, _) ->
+                        new Request(
+                                Math.max(earlier.endSeq(), endSeq),
+                                earlier.rejected() || rejected,
+                                earlier.skipped()));
     }
 
     boolean isPending(SinkSession queue) {

@@ -1,10 +1,7 @@
 package io.carillon.sink;
 
-import static io.carillon.sink.QueueLost.await;
-
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.api.SinkSession;
-import io.carillon.sink.api.Position;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import java.io.IOException;
@@ -47,6 +44,7 @@ record Skipper(SinkSetup sink, SinkSession queue) {
                 return skipped;
             }
             deadLetters.add(queue, page);
+            from = page.getLast().message().queued().seq() + 1;
             skipped += page.size();
         }
     }
@@ -57,18 +55,12 @@ record Skipper(SinkSetup sink, SinkSession queue) {
      */
     private long firstUnwritten() throws QueueLost, InterruptedException {
         try (SinkTarget target =
-                SinkTargets.open(
-                        sink.config(),
-                        queue.queueId(),
-                        Math.min(sink.config().timeoutMillis(), TARGET_MILLIS_MAX))) {
-            Position position = target.position().orElse(null);
-            if (position == null) {
-                return 0;
-            }
-            boolean isQueued =
-                    read(position.next() - 1, 1).stream()
-                            .anyMatch(last -> last.position().equals(position));
-            return isQueued ? position.next() : 0;
+                sink.runtime()
+                        .open(
+                                sink.config(),
+                                queue.queueId(),
+                                Math.min(sink.config().timeoutMillis(), TARGET_MILLIS_MAX))) {
+            return new TargetProgress(sink, queue, target).verifiedEnd();
         } catch (IOException e) {
             LOG.info(
                     "sink {}: skipping without knowing the target's position, since the target is unavailable",
@@ -78,7 +70,8 @@ record Skipper(SinkSetup sink, SinkSession queue) {
     }
 
     private List<SinkMessage> read(long fromSeq, int max) throws QueueLost, InterruptedException {
-        return await(sink.queues().read(queue, fromSeq, max, sink.config().batch().bytesMax()))
+        return sink
+                .await(sink.queues().read(queue, fromSeq, max, sink.config().batch().bytesMax()))
                 .stream()
                 .map(queued -> new SinkMessage(queue.queueId(), queued, sink.clock().millis()))
                 .toList();

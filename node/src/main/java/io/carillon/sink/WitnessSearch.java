@@ -56,7 +56,7 @@ final class WitnessSearch {
                 probes++) {
             List<SinkMessage> found = backlog.read(nextSeq, 1);
             if (found.isEmpty() || backlog.isStopped()) {
-                return Optional.empty();
+                break;
             }
             SinkMessage candidate = found.getFirst();
             nextSeq = candidate.queued().seq() + 1;
@@ -70,11 +70,12 @@ final class WitnessSearch {
     /** Looks past a long run of bad messages, such as a backlog that has grown too old. */
     private Optional<SinkMessage> newest(SinkTarget target)
             throws IOException, QueueLost, InterruptedException {
-        List<SinkMessage> found =
-                backlog.read(Math.max(nextSeq, suspectSeq + backlog.size() - 1), 1);
-        return !found.isEmpty() && accepts(target, found.getFirst())
-                ? Optional.of(found.getFirst())
-                : Optional.empty();
+        for (SinkMessage candidate : backlog.newest()) {
+            if (candidate.queued().seq() >= nextSeq && accepts(target, candidate)) {
+                return Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean accepts(SinkTarget target, SinkMessage message) throws IOException {

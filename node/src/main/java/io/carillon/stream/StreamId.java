@@ -54,7 +54,7 @@ public record StreamId(
     }
 
     public int partitionOf(String topic) {
-        return ShardHash.shardOf(keyLevels == 0 ? topic : keyOf(topic), partitions);
+        return ShardHash.shardOf(orderKey(topic), partitions);
     }
 
     /** The same after growth to {@code count} partitions. Must never change. */
@@ -63,7 +63,7 @@ public record StreamId(
         if (origin + partitions >= count) {
             return origin;
         }
-        int hash = (keyLevels == 0 ? topic : keyOf(topic)).hashCode();
+        int hash = orderKey(topic).hashCode();
         return origin
                 + partitions
                         * Partitions.indexOf(hash, 1, Math.ceilDiv(count - origin, partitions));
@@ -76,6 +76,11 @@ public record StreamId(
 
     StreamId withPartitions(int count) {
         return new StreamId(name, generation, count, spread, keyLevels);
+    }
+
+    /** What stays in order. */
+    public String orderKey(String topic) {
+        return keyLevels == 0 ? topic : keyOf(topic);
     }
 
     private String keyOf(String topic) {

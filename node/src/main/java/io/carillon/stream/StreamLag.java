@@ -5,13 +5,14 @@ import java.util.List;
 /**
  * What lies between a position and the end of a stream.
  *
- * @param messages those that match the filter; extrapolated if there are many
+ * @param messages those that match the filter; 0 only if there is none
  * @param oldestMillis the arrival of the first match, or {@link Long#MAX_VALUE} without one
  * @param depth how far back that match is, as a fraction of its partition's messages
  * @param storedBytes the size of the partition or stream
  */
-public record StreamLag(long messages, long oldestMillis, double depth, long storedBytes) {
-    public static final StreamLag NONE = new StreamLag(0, Long.MAX_VALUE, 0, 0);
+public record StreamLag(
+        long messages, long oldestMillis, double depth, long storedBytes, boolean estimated) {
+    public static final StreamLag NONE = new StreamLag(0, Long.MAX_VALUE, 0, 0, false);
 
     public long ageMillis(long nowMillis) {
         return Math.max(0, nowMillis - oldestMillis);
@@ -44,6 +45,11 @@ public record StreamLag(long messages, long oldestMillis, double depth, long sto
             matching += part.messages == 0 ? 0 : part.storedBytes;
             ahead += part.depth * part.storedBytes;
         }
-        return new StreamLag(messages, oldest, ahead / Math.max(1, matching), stored);
+        return new StreamLag(
+                messages,
+                oldest,
+                ahead / Math.max(1, matching),
+                stored,
+                parts.stream().anyMatch(StreamLag::estimated));
     }
 }

@@ -17,6 +17,7 @@ import io.carillon.node.telemetry.AuthSourceMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.CanaryMetrics;
 import io.carillon.node.telemetry.CertificateMetrics;
+import io.carillon.node.telemetry.GrowthMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.ProviderMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
@@ -93,6 +94,7 @@ final class MetricsPage {
         tables.add(
                 StreamMetrics.table(
                         () -> Collections.singletonMap(ANY, null), InstantSource.system()));
+        tables.add(GrowthMetrics.table(() -> Map.of(ANY, 0)));
         tables.add(StreamMetrics.readers(() -> Collections.singletonMap(ANY, null)));
         tables.add(WorkQueueMetrics.table(() -> Collections.singletonMap(ANY, null)));
         return tables;

@@ -75,13 +75,13 @@ class DeadLetterQueuesTest {
     }
 
     @Test
-    void addingIsIdempotentAndRemovesTheWrittenMessagesBefore() {
+    void addingIsIdempotentAndKeepsTheMessagesBefore() {
         start(3);
         List<Move> second = moves().subList(1, 2);
         assertEquals(second, result(node, queues().add(SINK, second)));
         assertEquals(List.of(), result(node, queues().add(SINK, second)));
         assertEquals(List.of("001"), letters());
-        assertEquals(List.of("002"), payloads(read(node, SINK)));
+        assertEquals(List.of("000", "002"), payloads(read(node, SINK)));
     }
 
     @Test

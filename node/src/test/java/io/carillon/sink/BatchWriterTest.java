@@ -11,6 +11,7 @@ import io.carillon.record.Queued;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.RecordRefused.Blame;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.WriteTimedOut;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,7 @@ final class BatchWriterTest {
     private boolean transactional = true;
     private int sizeMax = Integer.MAX_VALUE;
     private int attempts;
+    private boolean screens;
     private long nextSeq;
 
     private void target(boolean hasTransactions, Blame blame) {
@@ -119,6 +122,47 @@ final class BatchWriterTest {
     }
 
     @Test
+    void scatteredBadMessagesCostOneMoreRequestPerBatch() throws Exception {
+        screens = true;
+        refuses = seq -> seq % 100 == 7;
+        for (int batch = 0; batch < 4; batch++) {
+            publish(5_000);
+            runSeconds(1);
+        }
+        assertSorted();
+        assertEquals(1 + 2 * 4, attempts);
+    }
+
+    @Test
+    void aRunLongerThanABatchIsRejectedInBulk() throws Exception {
+        screens = true;
+        refuses = seq -> seq < 12_000;
+        publish(12_100);
+        runSeconds(1);
+        assertSorted();
+        assertTrue(attempts < 40, attempts + " attempts");
+    }
+
+    @Test
+    void anOperatorsWordLastsUntilTheTargetAcceptsAMessage() throws Exception {
+        screens = true;
+        refuses = seq -> seq != 50;
+        publish(50);
+        runSeconds(600);
+        assertEquals(List.of(), rejected);
+
+        writer.trustRejections();
+        runSeconds(1);
+        assertEquals(50, rejected.size());
+
+        publish(1);
+        runSeconds(1);
+        publish(20);
+        runSeconds(600);
+        assertEquals(20, queue.size());
+    }
+
+    @Test
     void aTargetThatRecoversDuringTheSearchRejectsNothing() throws Exception {
         refuses = _ -> attempts < 12;
         publish(50);
@@ -173,7 +217,8 @@ final class BatchWriterTest {
         }
 
         @Override
-        public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
+        public String write(List<SinkMessage> messages, Map<String, Long> offsets)
+                throws RecordRefused, IOException {
             attempts++;
             nanos += 1_000L * Math.min(messages.size(), sizeMax) / sizeMax;
             if (messages.size() > sizeMax) {
@@ -189,10 +234,24 @@ final class BatchWriterTest {
 
         @Override
         public void probe(SinkMessage message) throws RecordRefused, IOException {
-            write(List.of(message));
+            write(List.of(message), Map.of());
             if (transactional) {
                 stored.removeLast();
             }
+        }
+
+        @Override
+        public Screening screen(List<SinkMessage> messages) {
+            if (!screens) {
+                return Screening.NONE;
+            }
+            attempts++;
+            return new Screening(
+                    messages.stream()
+                            .filter(each -> refuses.test(each.queued().seq()))
+                            .map(each -> RecordRefused.likely("no", each))
+                            .toList(),
+                    Screening.Rest.ACCEPTED);
         }
 
         @Override
@@ -217,9 +276,22 @@ final class BatchWriterTest {
         }
 
         @Override
-        public boolean reject(SinkMessage oldest, String reason) {
-            rejected.add(oldest.queued().seq());
-            return delivered(List.of(oldest));
+        public boolean reject(List<DeadLetters.Rejected> all) {
+            all.forEach(
+                    each ->
+                            rejected.add(
+                                    queue.remove(each.message().queued().seq()).queued().seq()));
+            return true;
+        }
+
+        @Override
+        public List<SinkMessage> newest() {
+            return List.of(queue.lastEntry().getValue());
+        }
+
+        @Override
+        public Map<String, Long> offsets(List<SinkMessage> messages) {
+            return Map.of();
         }
 
         @Override

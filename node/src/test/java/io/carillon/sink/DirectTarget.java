@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
 import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import java.io.IOException;
@@ -21,7 +22,9 @@ import java.util.stream.Stream;
 
 /** A sink's target without a node around it. */
 final class DirectTarget implements AutoCloseable {
-    private final SinkTarget target;
+    private final SinkConfig config;
+    private final String queueId = UUID.randomUUID().toString();
+    private SinkTarget target;
     private long nextSeq;
 
     /** Takes the sink's keys without their prefix. */
@@ -30,13 +33,13 @@ final class DirectTarget implements AutoCloseable {
                 Stream.concat(Stream.of("topics=#"), Stream.of(settings))
                         .map("sinks.s."::concat)
                         .toList();
-        SinkConfig config =
+        config =
                 new ConfigReader(Map.of(), "test")
                         .read(Optional.empty(), all)
                         .config()
                         .sinks()
                         .get("s");
-        target = SinkTargets.open(config, UUID.randomUUID().toString(), config.timeoutMillis());
+        target = SinkTargets.open(config, queueId, config.timeoutMillis());
     }
 
     /** Makes the next write a retry of the first. */
@@ -50,6 +53,27 @@ final class DirectTarget implements AutoCloseable {
     }
 
     String writeQueuedAt(long millis, String... payloads) throws RecordRefused, IOException {
+        return target.write(batch(millis, payloads), Map.of());
+    }
+
+    /** The refused payloads. */
+    List<String> screen(String... payloads) throws IOException {
+        return payloads(target.screen(batch(0, payloads)));
+    }
+
+    static List<String> payloads(Screening screening) {
+        return screening.refused().stream().map(each -> each.requireCulprit().text()).toList();
+    }
+
+    /** Writes a message with these offsets, and returns those that a new connection finds. */
+    Map<String, Long> store(Map<String, Long> offsets) throws RecordRefused, IOException {
+        target.write(batch(System.currentTimeMillis(), "{}"), offsets);
+        target.close();
+        target = SinkTargets.open(config, queueId, config.timeoutMillis());
+        return target.offsets();
+    }
+
+    private List<SinkMessage> batch(long millis, String... payloads) {
         List<SinkMessage> batch = new ArrayList<>();
         for (String payload : payloads) {
             Message message = Message.of(Topic.of("a"), payload.getBytes(UTF_8));
@@ -66,7 +90,7 @@ final class DirectTarget implements AutoCloseable {
                                     0),
                             millis));
         }
-        return target.write(batch);
+        return batch;
     }
 
     @Override

@@ -161,7 +161,8 @@ final class HttpSinkTest {
         node.publish("a/1", "7");
         node.ctl().expect("is resumed", "sink", "resume", "s");
 
-        List<Publish> letters = node.deadLetters(2);
+        // The template rejects its message before the first request.
+        List<Publish> letters = node.deadLetters(2).reversed();
         assertEquals("bad", new String(letters.getFirst().message().payload(), UTF_8));
         assertEquals("HTTP 422 not this one", SinkNode.property(letters.getFirst(), "reason"));
         assertEquals("a/binary", SinkNode.property(letters.getLast(), "topic"));

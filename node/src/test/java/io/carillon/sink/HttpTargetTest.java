@@ -183,4 +183,13 @@ final class HttpTargetTest {
     private static ServerSocket listen() throws IOException {
         return new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     }
+
+    @Test
+    void maskingKeepsOrdinaryWords() throws Exception {
+        String error = "partial write: bad token for database climate: ";
+        service.reply(_ -> new Reply(404, error + "hunter", ""));
+        target = new DirectTarget("http.url=" + service.url() + "/write?db=climate&token=hunter");
+        String problem = assertThrows(IOException.class, () -> target.write("x")).getMessage();
+        assertTrue(problem.contains(error + "****"), problem);
+    }
 }

@@ -1,24 +1,17 @@
 package io.carillon.sink;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.carillon.sink.api.RecordRefused;
-import io.carillon.testing.FreePorts;
+import io.carillon.sink.api.Screening;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,73 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class InfluxTargetIT {
     private static final long MILLIS = 1_798_761_600_123L;
 
-    private static Server server;
-    private static String address;
+    @AutoClose private static InfluxServer server;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        address = "127.0.0.1:" + FreePorts.next();
-        // Debian's build has the first key, and InfluxData's the second.
-        Path config =
-                Files.writeString(
-                        directory.resolve("influxdb.conf"),
-                        """
-    reporting-enabled = false
-    reporting-disabled = true
-    bind-address = "127.0.0.1:%d"
-    [http]
-    bind-address = "%s"
-    [monitor]
-    store-enabled = false
-    [meta]
-    dir = "%3$s/meta"
-    [data]
-    dir = "%3$s/data"
-    wal-dir = "%3$s/wal"
-    """
-                                .formatted(FreePorts.next(), address, directory));
-        server =
-                new Server(
-                        List.of("influxd", "-config", config.toString()), directory.resolve("log"));
-        server.awaitReady(() -> query("CREATE DATABASE iot"));
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
-    private static JsonElement query(String statement) throws IOException {
-        try (InputStream in =
-                URI.create(
-                                "http://"
-                                        + address
-                                        + "/query?db=iot&epoch=ms&q="
-                                        + URLEncoder.encode(statement, UTF_8))
-                        .toURL()
-                        .openStream()) {
-            return JsonParser.parseString(new String(in.readAllBytes(), UTF_8));
-        }
-    }
-
-    private static JsonArray rows(String statement) throws IOException {
-        return query(statement)
-                .getAsJsonObject()
-                .getAsJsonArray("results")
-                .get(0)
-                .getAsJsonObject()
-                .getAsJsonArray("series")
-                .get(0)
-                .getAsJsonObject()
-                .getAsJsonArray("values");
+        server = new InfluxServer(directory);
     }
 
     private static DirectTarget open(String... influx) throws Exception {
         return new DirectTarget(
                 Stream.concat(
-                                Stream.of(
-                                        "http.format=influx",
-                                        "http.url=http://" + address + "/write?db=iot"),
+                                Stream.of("http.format=influx", "http.url=" + server.url("iot")),
                                 Stream.of(influx).map("http.influx."::concat))
                         .toArray(String[]::new));
     }
@@ -110,7 +47,7 @@ final class InfluxTargetIT {
         }
         assertEquals(
                 "[[T,\"a\",21],[T,\"a\",21],[T,\"a\",21.5]]".replace("T", "" + MILLIS),
-                rows("SELECT * FROM s").toString());
+                server.rows("SELECT * FROM s").toString());
     }
 
     @Test
@@ -119,21 +56,17 @@ final class InfluxTargetIT {
             target.writeQueuedAt(
                     MILLIS,
                     "{\"a b\":{\"c\":1e21},\"n\":9007199254740993,\"on\":\"ON\",\"time\":\"7\",\"x\":null}");
-            for (String unfit :
-                    List.of(
-                            "{\"n\":1.5}",
-                            "{\"on\":2}",
-                            "{\"f\":1e999}",
-                            "{\"time\":7}",
-                            "{}",
-                            "")) {
+            for (String unfit : List.of("{\"n\":1.5}", "{\"on\":2}", "{\"f\":1e999}", "{}", "")) {
+
                 assertThrows(RecordRefused.class, () -> target.writeQueuedAt(MILLIS, unfit), unfit);
             }
         }
         assertEquals(
                 JsonParser.parseString("[['a b.c',float],[n,integer],[on,boolean],[time_,string]]"),
-                rows("SHOW FIELD KEYS FROM typed"));
-        assertEquals("[[" + MILLIS + ",9007199254740993]]", rows("SELECT n FROM typed").toString());
+                server.rows("SHOW FIELD KEYS FROM typed"));
+        assertEquals(
+                "[[" + MILLIS + ",9007199254740993]]",
+                server.rows("SELECT n FROM typed").toString());
     }
 
     @Test
@@ -165,6 +98,54 @@ final class InfluxTargetIT {
                                                         each.get(0),
                                                         each.get(1).replace("\n", "\\n")))
                                 .toList()),
-                rows("SELECT * FROM \"m, 1\""));
+                server.rows("SELECT * FROM \"m, 1\""));
+    }
+
+    @Test
+    void textNumbersAndBooleansDoNotConflict() throws Exception {
+        try (DirectTarget target = open("measurement=mixed")) {
+            target.writeQueuedAt(MILLIS, "online");
+            target.writeQueuedAt(MILLIS, "21", "true", "offline");
+        }
+        assertEquals(
+                JsonParser.parseString(
+                        "[[T,online,null,null],[T,null,21,null],[T,null,null,true],[T,offline,null,null]]"
+                                .replace("T", "" + MILLIS)),
+                server.rows("SELECT value, value_float, value_boolean FROM mixed"));
+    }
+
+    @Test
+    void aPartialWriteNamesItsMessages() throws Exception {
+        try (DirectTarget target = open("measurement=partial", "fields=v=${payload}")) {
+            target.writeQueuedAt(MILLIS, "1");
+            Screening all =
+                    assertThrows(
+                                    RecordRefused.class,
+                                    () -> target.writeQueuedAt(MILLIS, "a", "2", "b"))
+                            .screening();
+            assertEquals(List.of("a", "b"), DirectTarget.payloads(all));
+            assertEquals(Screening.Rest.STORED, all.rest());
+
+            Screening some =
+                    assertThrows(
+                                    RecordRefused.class,
+                                    () -> target.writeQueuedAt(MILLIS, "a", "true", "3"))
+                            .screening();
+            assertEquals(List.of("a"), DirectTarget.payloads(some));
+            assertEquals(Screening.Rest.ACCEPTED, some.rest());
+        }
+    }
+
+    @Test
+    void pointsBeyondRetentionProveNothingIfAllAreDropped() throws Exception {
+        server.query("CREATE DATABASE brief WITH DURATION 1h");
+        try (DirectTarget target =
+                new DirectTarget("http.format=influx", "http.url=" + server.url("brief"))) {
+            Screening old =
+                    assertThrows(RecordRefused.class, () -> target.writeQueuedAt(1, "1", "2"))
+                            .screening();
+            assertEquals(List.of("1", "2"), DirectTarget.payloads(old));
+            assertEquals(Screening.Rest.UNTESTED, old.rest());
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.RecordRefused.Blame;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -107,6 +108,7 @@ final class KafkaSinkIT {
         List<String> reasons =
                 node.deadLetters(4).stream()
                         .map(letter -> SinkNode.property(letter, "reason"))
+                        .sorted(Comparator.comparing(reason -> reason.contains("topic name")))
                         .toList();
         assertLinesMatch(
                 List.of(
@@ -184,6 +186,16 @@ final class KafkaSinkIT {
         List<ConsumerRecord<byte[], byte[]>> records = kafka.read("state", 2);
         assertEquals("", text(records.getFirst().value()));
         assertNull(records.getLast().value());
+    }
+
+    @Test
+    void offsetsAreStoredWithThePosition() throws Exception {
+        kafka.create("offsets", Map.of());
+        try (DirectTarget target =
+                new DirectTarget("kafka.servers=" + kafka.address(), "kafka.topic=offsets")) {
+            target.store(Map.of("a/0", 1L, "a/1", 2L));
+            assertEquals(Map.of("a/0", 1L, "a/1", 3L), target.store(Map.of("a/1", 3L)));
+        }
     }
 
     @Test

@@ -9,9 +9,12 @@ import io.carillon.testing.FreePorts;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -203,5 +206,34 @@ final class PostgresTargetIT {
                 Duration.ofSeconds(10),
                 assertThrows(RecordRefused.class, () -> target.write(value(946_684_800)))
                         .patience());
+        assertEquals(List.of(), target.screen(value(946_684_800), value(946_684_801)));
+    }
+
+    @Test
+    void oneScreeningFindsAllBadRowsAndStoresNothing() throws Exception {
+        open(
+                "v int UNIQUE CHECK (v <> 17), c text DEFAULT '?%' || ('{}'::jsonb ? 'a'), b bytea",
+                "postgres.columns=v=${payload.v}, c=${payload.c}, b=${payload}");
+        target.write(value(3));
+        assertThrows(RecordRefused.class, () -> target.write(value(3)));
+        List<String> batch =
+                new ArrayList<>(IntStream.range(0, 40).mapToObj(PostgresTargetIT::value).toList());
+        batch.addAll(List.of("online", value(1.5), value(39), value(40)));
+
+        assertEquals(
+                List.of(value(3), value(17), "online", value(1.5), value(39)),
+                target.screen(batch.toArray(String[]::new)));
+        assertEquals(List.of("3"), postgres.sql("SELECT v FROM t"));
+
+        // The duplicates may be another writer's copy of this very batch.
+        postgres.sql("UPDATE carillon_positions SET next = next + 1");
+        assertEquals(List.of(), target.screen(value(3), value(4)));
+    }
+
+    @Test
+    void offsetsAreStoredWithThePosition() throws Exception {
+        open("v int");
+        target.store(Map.of("a/0", 1L, "a/1", 2L));
+        assertEquals(Map.of("a/0", 1L, "a/1", 3L), target.store(Map.of("a/1", 3L)));
     }
 }

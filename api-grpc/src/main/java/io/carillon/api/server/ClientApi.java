@@ -26,6 +26,7 @@ import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.api.v1.RemoveSubscriptionRequest;
 import io.carillon.api.v1.RemoveSubscriptionResponse;
+import io.carillon.api.v1.WorkQueue;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 
@@ -174,7 +175,38 @@ final class ClientApi extends ClientServiceImplBase {
 
     @Override
     public void purgeQueue(PurgeQueueRequest request, StreamObserver<PurgeQueueResponse> caller) {
-        Reply.one(caller, () -> askLeader(request.getClientId(), request).getQueuePurged());
+        Reply.one(
+                caller,
+                () -> {
+                    long dropped = 0;
+                    for (String id : queuesOf(request.getClientId())) {
+                        dropped +=
+                                askLeader(id, request.toBuilder().setClientId(id).build())
+                                        .getQueuePurged()
+                                        .getDroppedMessages();
+                    }
+                    return PurgeQueueResponse.newBuilder().setDroppedMessages(dropped).build();
+                });
+    }
+
+    /** The reader name of a sink or consumer group stands for all of its partitions. */
+    private List<String> queuesOf(String clientId) throws Refused {
+        String[] parts = clientId.split("/", -1);
+        if (parts.length == 2 && parts[0].equals("$sink")) {
+            return SinkApi.queueIds(new SinkApi(nodes).find(parts[1]));
+        }
+        if (parts.length == 2 && parts[0].equals("$queue")) {
+            for (WorkQueue queue : WorkQueueApi.list(nodes).getQueuesList()) {
+                if (queue.getName().equals(parts[1])
+                        && queue.getFilter().startsWith("$share/" + parts[1] + "/$stream/")) {
+                    return queue.getPartitionsList().stream()
+                            .map(WorkQueue.Partition::getClientId)
+                            .distinct()
+                            .toList();
+                }
+            }
+        }
+        return List.of(clientId);
     }
 
     /** Asks the node that leads the shard of a client. */

@@ -2,7 +2,6 @@ package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
-import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Role;
 import io.carillon.api.v1.DeadLetter;
@@ -18,7 +17,6 @@ import io.carillon.api.v1.SkipSinkMessagesResponse;
 import io.carillon.api.v1.WorkQueue;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -65,12 +63,9 @@ final class DeadLetterApi extends DeadLetterServiceGrpc.DeadLetterServiceImplBas
         return switch (kind) {
             case "", "sink" -> {
                 Sink sink = new SinkApi(nodes).find(name);
-                int created = sink.getQueuesCount() == 0 ? 1 : sink.getQueues(0).getParallel();
-                List<String> ids =
-                        IntStream.range(0, SinkApi.parallel(sink))
-                                .mapToObj(index -> InternalSessions.sinkQueue(name, index, created))
-                                .toList();
-                yield new DeadLetterCalls(nodes, "sink", name, ids, sink.getQueuesList());
+
+                yield new DeadLetterCalls(
+                        nodes, "sink", name, SinkApi.queueIds(sink), sink.getQueuesList());
             }
             case "work-queue" ->
                     calls(

@@ -104,8 +104,34 @@ final class DeadLetterCalls {
             throw new Refused(
                     Code.INVALID_ARGUMENT, "count must be 1 to 10,000, not " + request.getCount());
         }
-        Sink.Queue queue =
-                request.getQueue().isEmpty() ? mostBlockedQueue() : namedQueue(request.getQueue());
+        if (request.getRejected()) {
+            return skipRejected(request);
+        }
+        return skip(
+                request,
+                request.getQueue().isEmpty() ? mostBlockedQueue() : namedQueue(request.getQueue()));
+    }
+
+    private SkipSinkMessagesResponse skipRejected(SkipSinkMessagesRequest request) throws Refused {
+        SkipSinkMessagesResponse last = null;
+        for (int index = 0; index < queueCount; index++) {
+            Sink.Queue queue = queue(index);
+            if (queue.getState() == Sink.State.FAILING
+                    && (request.getQueue().isEmpty()
+                            || queue.equals(namedQueue(request.getQueue())))) {
+                last = skip(request, queue);
+            }
+        }
+        if (last == null) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "only a failing sink can skip rejected messages; see carillonctl sink list");
+        }
+        return last;
+    }
+
+    private SkipSinkMessagesResponse skip(SkipSinkMessagesRequest request, Sink.Queue queue)
+            throws Refused {
         NodeQuestion question =
                 NodeQuestion.newBuilder()
                         .setSkipSinkMessages(

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
+import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
@@ -31,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The calls for sinks. Each node tells of the queues that it leads. */
 final class SinkApi extends SinkServiceImplBase {
@@ -175,6 +177,7 @@ final class SinkApi extends SinkServiceImplBase {
                         .setPassed(one.getPassed() + other.getPassed())
                         .setRetries(one.getRetries() + other.getRetries())
                         .setLost(one.getLost() + other.getLost())
+                        .setMissed(one.getMissed() + other.getMissed())
                         .setDeadLetters(one.getDeadLetters() + other.getDeadLetters())
                         .setDropped(one.getDropped() + other.getDropped())
                         .setRefused(one.getRefused() + other.getRefused())
@@ -215,13 +218,27 @@ final class SinkApi extends SinkServiceImplBase {
                 .map(Sink.Queue::getOldest)
                 .min(Timestamps.comparator())
                 .ifPresent(all::setOldest);
-        if (all.getProblem().isEmpty() && all.getLost() > 0) {
-            all.setProblem(
-                    "the target has lost up to "
-                            + all.getLost()
-                            + " messages that it had committed; was it restored from a backup?");
+        return all.setProblem(all.getProblem().isEmpty() ? warning(sink) : all.getProblem())
+                .build();
+    }
+
+    /** What is wrong with a sink although it may be forwarding. */
+    private static String warning(Sink sink) {
+        if (sink.getLost() > sink.getMissed()) {
+            return "the target has lost up to "
+                    + (sink.getLost() - sink.getMissed())
+                    + " messages that it had committed; was it restored from a backup?";
         }
-        return all.build();
+        if (sink.getMissed() > 0) {
+            return "the sink has missed up to "
+                    + sink.getMissed()
+                    + " messages, which left its stream unread; raise the stream's maxAge or maxBytes";
+        }
+        return sink.getQueuesList().stream()
+                .map(Sink.Queue::getProblem)
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     static int parallel(Sink sink) {
@@ -229,5 +246,12 @@ final class SinkApi extends SinkServiceImplBase {
                 .mapToInt(each -> Math.max(each.getParallel(), each.getPartitions()))
                 .max()
                 .orElse(1);
+    }
+
+    static List<String> queueIds(Sink sink) {
+        int created = sink.getQueuesCount() == 0 ? 1 : sink.getQueues(0).getParallel();
+        return IntStream.range(0, parallel(sink))
+                .mapToObj(index -> InternalSessions.sinkQueue(sink.getName(), index, created))
+                .toList();
     }
 }

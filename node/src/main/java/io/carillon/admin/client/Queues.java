@@ -13,9 +13,14 @@ import io.carillon.api.v1.ListQueueResponse;
 import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.api.v1.QueuedMessage;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
+import io.carillon.record.StreamCursor;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.QueuePage;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamStore;
 
 /** Looks into the durable sessions that this node leads, empties, gives and ends them. Blocks. */
 final class Queues {
@@ -97,7 +102,7 @@ final class Queues {
         if (end == null) {
             throw noSession(clientId);
         }
-        long dropped = 0;
+        long dropped = skipStreams(clientId);
         for (int slices = 1; ; slices++) {
             Integer count =
                     Await.answer(shards.admin(clientId, s -> s.purge(clientId, end, SLICE)));
@@ -110,6 +115,37 @@ final class Queues {
                 return PurgeQueueResponse.newBuilder().setDroppedMessages(dropped).build();
             }
         }
+    }
+
+    /** The backlog of a sink or work queue includes what it has yet to read from its streams. */
+    private long skipStreams(String clientId) throws Refused {
+        StreamCatalog catalog = shards.features().streams();
+        long skipped = 0;
+        for (String name :
+                Await.answer(
+                        shards.admin(clientId, s -> s.readers().commands().sources(clientId)))) {
+            StreamSpec stream = catalog.find(name);
+            if (stream != null && catalog.allowsConsumers()) {
+                skipped +=
+                        Await.answer(
+                                shards.admin(clientId, s -> s.readers().backlog(clientId, name))
+                                        .thenCompose(count -> count));
+                long[] end =
+                        Await.answer(
+                                catalog.store()
+                                        .resolve(
+                                                stream.id(),
+                                                TopicFilter.of("#"),
+                                                StreamStore.LATEST));
+                StreamCursor target = new StreamCursor(stream.id().key(), 0, end, 0);
+                Await.answer(
+                        shards.admin(
+                                        clientId,
+                                        s -> s.readers().commands().seek(clientId, name, target))
+                                .thenCompose(done -> done));
+            }
+        }
+        return skipped;
     }
 
     DeleteSessionResponse delete(String clientId) throws Refused {

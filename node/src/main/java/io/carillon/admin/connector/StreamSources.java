@@ -14,10 +14,10 @@ import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.replay.InheritedCursor;
+import io.carillon.shard.replay.SourceOverlap;
 import io.carillon.shard.replay.StreamStart;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
-import io.carillon.topic.TopicSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,50 +79,16 @@ final class StreamSources {
             }
         }
         if (config instanceof SinkConfig sink && !known.containsAll(sink.topics())) {
-            requireDisjoint(sink.topics(), catalog);
+            Optional<String> overlap = SourceOverlap.describe(sink.topics(), catalog);
+            if (overlap.isPresent()) {
+                throw invalid(overlap.get());
+            }
         }
         List<StreamFilter> sources = of(config);
         of(stored).stream()
                 .filter(each -> !sources.contains(each))
                 .forEach(each -> warnings.add(describeRemoval(each, sources)));
         return warnings;
-    }
-
-    /** Each stream filter delivers its own copy. */
-    private static void requireDisjoint(List<TopicFilter> filters, StreamCatalog catalog)
-            throws Refused {
-        for (TopicFilter one : filters) {
-            for (TopicFilter other : filters) {
-                if (!one.equals(other)
-                        && StreamFilter.of(one) != null
-                        && topics(one, catalog)
-                                .anyMatch(
-                                        first ->
-                                                topics(other, catalog)
-                                                        .anyMatch(
-                                                                second ->
-                                                                        TopicSets.overlap(
-                                                                                first, second)))) {
-                    throw invalid(
-                            "%s and %s overlap, so the sink would write messages twice; keep one, since a stream also delivers new messages"
-                                    .formatted(one, other));
-                }
-            }
-        }
-    }
-
-    private static Stream<String> topics(TopicFilter filter, StreamCatalog catalog) {
-        StreamFilter source = StreamFilter.of(filter);
-        StreamSpec stream = source == null ? null : catalog.find(source.stream());
-        return source == null || stream == null
-                ? Stream.of(filter.pattern())
-                : storedTopics(source, stream);
-    }
-
-    private static Stream<String> storedTopics(StreamFilter source, StreamSpec stream) {
-        String wanted = StreamStart.topics(source, stream).pattern();
-        return stream.filters().stream()
-                .flatMap(each -> Stream.ofNullable(TopicSets.intersection(each, wanted)));
     }
 
     private static boolean publishesToStream(@Nullable Object config) {
@@ -150,7 +116,7 @@ final class StreamSources {
                             + source.stream()
                             + " to read; see carillonctl stream list");
         }
-        return storedTopics(source, stream).findAny().isPresent()
+        return SourceOverlap.storedTopics(source, stream).findAny().isPresent()
                 ? Optional.empty()
                 : Optional.of(
                         "stream %s stores %s, so %s gets no new messages; give whole topics after the stream's name"

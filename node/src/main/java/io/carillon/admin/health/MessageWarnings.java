@@ -136,6 +136,13 @@ final class MessageWarnings {
                         "The oldest unread message of stream reader {subject} has used {value}% of its retention.",
                         "See carillonctl stream readers. Start or speed up the reader, or raise the stream's maxAge and maxBytes."),
                 warning(
+                        "CarillonPartitionGrowthStalled",
+                        metric("carillon_partitions_pending", "name")
+                                .above(0)
+                                .lasting(ofMinutes(10)),
+                        "Added partitions of {subject} that have waited for earlier messages for 10 minutes: {value}.",
+                        "Finish or skip the oldest jobs, or resume the sink. For a stream, check carillonctl shard list."),
+                warning(
                         "CarillonSharedHandoverStuck",
                         metric("carillon_shared_handover_messages").above(0).lasting(ofMinutes(10)),
                         "Messages of shared subscriptions that no member has room for: {value}.",

@@ -5,6 +5,7 @@ import io.carillon.api.Refused;
 import io.carillon.metadata.MetadataException;
 import io.carillon.shard.NotLeader;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.stream.StreamUnavailable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -53,6 +54,8 @@ public final class Await {
             case MetadataException metadata -> MetadataCalls.refused(metadata);
             case ShardStopped stopped ->
                     new Refused(Code.UNAVAILABLE, String.valueOf(stopped.getMessage()));
+            case StreamUnavailable stream ->
+                    new Refused(Code.UNAVAILABLE, String.valueOf(stream.getMessage()));
             case null, default ->
                     throw new IllegalStateException(
                             "an event loop task failed", failure.getCause());

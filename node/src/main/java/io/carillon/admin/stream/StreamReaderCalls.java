@@ -6,6 +6,7 @@ import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
+import io.carillon.api.between.ErasePrefetched;
 import io.carillon.api.between.MoveStreamReader;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.ListStreamReadersRequest;
@@ -17,10 +18,12 @@ import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.Connectors;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.StreamCursor;
+import io.carillon.shard.ReaderCommands;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.PartitionLayouts;
@@ -34,7 +37,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,6 +64,19 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
                                                                                                 .stream())))
                                 .build());
         handlers.on(MoveStreamReader.class, request -> move(shards, request));
+        handlers.onCommand(
+                ErasePrefetched.class,
+                request ->
+                        onLeader(
+                                shards,
+                                request.getClientId(),
+                                readers ->
+                                        readers.erase(
+                                                request.getClientId(),
+                                                request.getStream(),
+                                                request.getFilter(),
+                                                StreamPosition.parse(request.getPosition()),
+                                                request.getUntilMillis())));
     }
 
     ListStreamReadersResponse list(ListStreamReadersRequest request) throws Refused {
@@ -76,7 +95,8 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
                                         each.getFilter(),
                                         each.getLagMessages(),
                                         Durations.toMillis(each.getLag()),
-                                        each.getRetentionPercent()))
+                                        each.getRetentionPercent(),
+                                        each.getEstimated()))
                 .forEach(
                         each ->
                                 merged.merge(
@@ -99,6 +119,7 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
                                         .setStream(each.stream())
                                         .setFilter(each.filter())
                                         .setLagMessages(each.messages())
+                                        .setEstimated(each.estimated())
                                         .setLag(Durations.fromMillis(each.ageMillis()))
                                         .setRetentionPercent(each.retentionPercent()));
         return all;
@@ -136,6 +157,55 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
                 .setSubscriptions(moved)
                 .setPosition(move.getPosition())
                 .build();
+    }
+
+    /**
+     * Drops what sinks and work queues have read ahead of the messages that were erased before that
+     * end.
+     */
+    void erasePrefetched(StreamPosition end, String stream, TopicFilter filter, long endMillis)
+            throws Refused {
+        ErasePrefetched.Builder request =
+                ErasePrefetched.newBuilder()
+                        .setStream(stream)
+                        .setFilter(filter.pattern())
+                        .setPosition(end.toString())
+                        .setUntilMillis(endMillis);
+        for (String clientId :
+                consumersOf(stream).flatMap(each -> sessionsOf(each).stream()).toList()) {
+            try {
+                nodes.askLeader(
+                        request.setClientId(clientId).build(),
+                        new Refused(
+                                Code.UNAVAILABLE,
+                                "the erasure is incomplete, because "
+                                        + clientId
+                                        + " has no leader; repeat it"));
+            } catch (Refused e) {
+                // During an upgrade, an older leader keeps its copies as it always did.
+                if (e.code() != Code.UNIMPLEMENTED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Stream<String> consumersOf(String stream) {
+        Predicate<TopicFilter> reads =
+                filter ->
+                        Stream.ofNullable(StreamFilter.of(filter))
+                                .anyMatch(source -> source.stream().equals(stream));
+        return Stream.concat(
+                connectors.sinks().configs().stream()
+                        .filter(sink -> sink.topics().stream().anyMatch(reads))
+                        .map(sink -> QueueKind.SINK.clientId(sink.name())),
+                connectors.workQueues().configs().stream()
+                        .filter(
+                                queue ->
+                                        queue.filters().stream()
+                                                .map(TopicFilter::of)
+                                                .anyMatch(reads))
+                        .map(queue -> QueueKind.WORK_QUEUE.clientId(queue.name())));
     }
 
     private StreamCursor target(StreamSpec stream, String text, long nowMillis) throws Refused {
@@ -201,12 +271,18 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
         String id = request.getClientId();
         return SeekStreamReaderResponse.newBuilder()
                 .setSubscriptions(
-                        Await.answer(
-                                shards.adminCommit(
-                                        id,
-                                        leader ->
-                                                leader.readers()
-                                                        .seek(id, request.getStream(), target))))
+                        onLeader(
+                                shards,
+                                id,
+                                readers -> readers.seek(id, request.getStream(), target)))
                 .build();
+    }
+
+    private static <T> T onLeader(
+            Shards shards, String clientId, Function<ReaderCommands, CompletableFuture<T>> command)
+            throws Refused {
+        return Await.answer(
+                shards.admin(clientId, leader -> command.apply(leader.readers().commands()))
+                        .thenCompose(done -> done));
     }
 }

@@ -25,17 +25,20 @@ import io.carillon.api.v1.StreamServiceGrpc;
 import io.carillon.config.schema.Types;
 import io.carillon.connector.Connectors;
 import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.Shards;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamId;
 import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamStore;
 import io.carillon.stream.StreamUnavailable;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** The gRPC service for the content of streams. Calls block. */
@@ -167,19 +170,31 @@ public final class StreamService extends StreamServiceGrpc.StreamServiceImplBase
                     "give a topic filter; the filter # selects all messages");
         }
         TopicFilter filter = filter(spec, request.getFilter());
-        long erased = erase(spec.id(), filter, request.getDryRun());
+        boolean dryRun = request.getDryRun();
+        long endMillis = clock.millis();
+        long[] end =
+                awaitStep(catalog.store().resolve(spec.id(), filter, StreamStore.LATEST), dryRun);
+        long erased = awaitStep(catalog.store().erase(spec.id(), filter, dryRun), dryRun);
         // Messages under an earlier number of partitions would return with that number.
         for (StreamId orphan : StreamInventory.collect(nodes).orphans(catalog)) {
             if (orphan.name().equals(spec.name())) {
-                erased += erase(orphan, filter, request.getDryRun());
+                erased += awaitStep(catalog.store().erase(orphan, filter, dryRun), dryRun);
             }
+        }
+        if (!dryRun) {
+            new StreamReaderCalls(catalog, connectors, nodes)
+                    .erasePrefetched(
+                            new StreamPosition(spec.id().key(), end),
+                            spec.name(),
+                            filter,
+                            endMillis);
         }
         return EraseStreamResponse.newBuilder().setErased(erased).build();
     }
 
-    private long erase(StreamId stream, TopicFilter filter, boolean dryRun) throws Refused {
+    private static <T> T awaitStep(CompletableFuture<T> step, boolean dryRun) throws Refused {
         try {
-            return catalog.store().erase(stream, filter, dryRun).join();
+            return step.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof StreamUnavailable cause) {
                 throw new Refused(

@@ -3,6 +3,7 @@ package io.carillon.delivery.partition;
 import io.carillon.delivery.partition.PartitionChoice.Routed;
 import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember.AmongPartitions;
 import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.PartitionLayouts;
@@ -15,10 +16,13 @@ import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses a message's partitions, and the same ones for its repetition. Any thread. */
 public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
+    /** Ends the name of a pin whose value is a hash instead of a count. */
+    private static final String SPREAD = "/spread";
 
     /** Adds the current counts to a selection that will be stored. */
     public SharedSelection pin(Topic topic, SharedSelection selection) {
@@ -31,6 +35,13 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
             all.add(
                     new SharedSelection.One(
                             new AmongPartitions(pinName(each), Math.max(1, each.count())), null));
+            if (each instanceof Growable.OfQueue queue
+                    && spreads(layouts.declared().get(queue.name()))) {
+                all.add(
+                        new SharedSelection.One(
+                                new AmongPartitions(pinName(each) + SPREAD, layouts.nextSpread()),
+                                null));
+            }
         }
         return new SharedSelection(all, selection.complete());
     }
@@ -90,7 +101,9 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
         int index = -1;
         if (layout.hasGrown()) {
             count = countFor(receiver, selection, layout.base(), layout.count());
-            index = Partitions.indexOf(queue.consumer().keyHash(publication), layout.base(), count);
+            index =
+                    Partitions.indexOf(
+                            hashFor(queue, receiver, publication, selection), layout.base(), count);
             choice.addresses().add(new PartitionAddress(queue.id(), index, count));
         } else if (layout.isOpening()) {
             // If it arrives late, this shows that its node knows of the growth.
@@ -105,6 +118,27 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
         if (queue.consumer().keepsOrder()) {
             choice.ordered().add(new Routed(receiver, count, index < layout.base() ? -1 : index));
         }
+    }
+
+    private boolean spreads(@Nullable Declared queue) {
+        return queue != null && !queue.consumer().keepsOrder() && layouts.allowsSpread();
+    }
+
+    /**
+     * Jobs that need no order are spread, but a repetition must meet the deduplication row of the
+     * first attempt.
+     */
+    private int hashFor(
+            Declared queue, Growable receiver, Publication publication, SharedSelection selection) {
+        int key = queue.consumer().keyHash(publication);
+        if (pinned(selection, receiver, "").isPresent()) {
+            return pinned(selection, receiver, SPREAD).orElse(key);
+        }
+        if (!spreads(queue)) {
+            return key;
+        }
+        PublishSequence sequence = publication.sequence();
+        return sequence == null ? layouts.nextSpread() : key + Long.hashCode(sequence.number());
     }
 
     private void addStream(
@@ -130,13 +164,18 @@ public record Partitioner(PartitionLayouts layouts, StreamCatalog catalog) {
 
     private static int countFor(
             Growable receiver, SharedSelection selection, int base, int current) {
+        int count = pinned(selection, receiver, "").orElse(selection.complete() ? base : current);
+        return Math.clamp(count, base, current); // it may have been created again
+    }
+
+    private static OptionalInt pinned(SharedSelection selection, Growable receiver, String suffix) {
         for (SharedSelection.One one : selection.each()) {
-            if (one.selected() instanceof AmongPartitions(String name, int count)
-                    && name.equals(pinName(receiver))) {
-                return Math.clamp(count, base, current); // it may have been created again
+            if (one.selected() instanceof AmongPartitions(String name, int value)
+                    && name.equals(pinName(receiver) + suffix)) {
+                return OptionalInt.of(value);
             }
         }
-        return selection.complete() ? base : current;
+        return OptionalInt.empty();
     }
 
     private static String pinName(Growable receiver) {

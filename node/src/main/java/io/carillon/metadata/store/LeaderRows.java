@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.record.KeyValue;
 import io.carillon.record.ShardRecord;
+import io.carillon.storage.Batch;
 import io.carillon.storage.StoreView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ public record LeaderRows(String table) {
     /** The record that writes the row, or deletes it if the value is null. */
     public ShardRecord write(int shard, String clientId, byte @Nullable [] value) {
         return new ShardRecord.MetadataChanged(List.of(new KeyValue(key(shard, clientId), value)));
+    }
+
+    /** Writes a row in a store that no leader uses. */
+    public void put(Batch batch, int shard, String clientId, byte[] value) {
+        batch.put(MetadataLayout.SPACE, key(shard, clientId), value);
     }
 
     private byte[] key(int shard, String clientId) {

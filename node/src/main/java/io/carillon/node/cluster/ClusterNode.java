@@ -55,6 +55,7 @@ import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
@@ -153,7 +154,7 @@ public final class ClusterNode implements Deployment {
             ChannelHandler entrance,
             Consumer<@Nullable String> readiness)
             throws StartException {
-        refuseBackup(config, store, volume);
+        adoptBackup(config, store, volume, time.millis());
         NodeId self = new NodeId(config.get(NodeKeys.NAME));
         RandomGenerator random = environment.random(); // a disk's number is drawn by it
         LateBindings ends = new LateBindings(self, ClusterSetup.lanes(config, environment.cores()));
@@ -212,11 +213,14 @@ public final class ClusterNode implements Deployment {
     }
 
     /** What a node has promised to others since its backup, it would not know. */
-    private static void refuseBackup(CarillonConfig config, Store store, DataVolume volume)
+    private static void adoptBackup(
+            CarillonConfig config, Store store, DataVolume volume, long nowMillis)
             throws StartException {
-        if (new StoredBootstrapRecord(store, ClusterCore.SPACE).held() == null) {
-            volume.adoptBackup(); // there were no others
-        } else if (config.get(ClusterKeys.SIZE) > 1 && volume.isBackup()) {
+        if (!volume.isBackup()) {
+            return;
+        }
+        if (new StoredBootstrapRecord(store, ClusterCore.SPACE).held() != null
+                && config.get(ClusterKeys.SIZE) > 1) {
             throw new StartException(
                     "node.dataDir "
                             + config.dataDir()
@@ -224,6 +228,8 @@ public final class ClusterNode implements Deployment {
                             + " this node's replicas. Only if they are permanently lost, run --recover-alone with their"
                             + " names first");
         }
+        RestorePoints.mark(store, config.get(ClusterKeys.SHARDS), _ -> true, nowMillis);
+        volume.adoptBackup();
     }
 
     @Override

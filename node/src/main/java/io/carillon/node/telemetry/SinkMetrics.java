@@ -25,7 +25,7 @@ public final class SinkMetrics {
                 .with(
                         COUNTER,
                         "sink.lost",
-                        "Messages that the target lost after committing them, as by a restore from backup",
+                        "Messages that the target lost after committing them, or that left a source stream unread",
                         SinkStatus::lost)
                 .with(
                         COUNTER,

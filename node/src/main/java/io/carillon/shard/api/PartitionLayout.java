@@ -1,6 +1,10 @@
 package io.carillon.shard.api;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of a work queue or sink. Growth raises {@code target}, then {@code count}, {@code
@@ -23,7 +27,21 @@ public record PartitionLayout(
         int fenced,
         int settled,
         int reported,
-        int round) {
+        int round,
+        UnfinishedKeys unfinished) {
+    /** A new step or round, in which no partition has listed its keys. */
+    public PartitionLayout(
+            int base,
+            int target,
+            int count,
+            int former,
+            int fenced,
+            int settled,
+            int reported,
+            int round) {
+        this(base, target, count, former, fenced, settled, reported, round, UnfinishedKeys.UNKNOWN);
+    }
+
     public static PartitionLayout initial(int base) {
         return new PartitionLayout(base, base, base, base, base, base, 0, 0);
     }
@@ -67,7 +85,8 @@ public record PartitionLayout(
                 Math.clamp(known, fenced, count),
                 settled,
                 reported,
-                round);
+                round,
+                unfinished);
     }
 
     /** A message that was routed by that count has been stored. */
@@ -87,30 +106,85 @@ public record PartitionLayout(
 
     /** Unchanged if the report is about an earlier step. */
     PartitionLayout withReport(int index, PartitionLayout seen) {
-        if (!awaits(index) || target != seen.target || count != seen.count || round != seen.round) {
+        if (!awaits(index, seen)) {
             return this;
         }
         int all = reported | 1 << index;
         if (Integer.bitCount(all) < reporters()) {
             return new PartitionLayout(
-                    base, target, count, former, isOpening() ? fenced : count, settled, all, round);
+                    base,
+                    target,
+                    count,
+                    former,
+                    isOpening() ? fenced : count,
+                    settled,
+                    all,
+                    round,
+                    unfinished);
         }
         return isOpening()
                 ? new PartitionLayout(base, target, target, count, fenced, settled, 0, round)
                 : new PartitionLayout(base, target, count, former, count, count, 0, round);
     }
 
+    /** A partition that is not drained lists its remaining keys, which releases all others. */
+    PartitionLayout withUnfinished(int index, PartitionLayout seen, Set<Integer> hashes) {
+        return awaits(index, seen)
+                ? new PartitionLayout(
+                        base,
+                        target,
+                        count,
+                        former,
+                        count,
+                        settled,
+                        reported,
+                        round,
+                        unfinished.with(index, hashes))
+                : this;
+    }
+
+    private boolean awaits(int index, PartitionLayout seen) {
+        return awaits(index) && target == seen.target && count == seen.count && round == seen.round;
+    }
+
+    /** Whether added partitions may be delivering some keys of this one. */
+    public boolean hasReleased(int index) {
+        return !awaits(index) || unfinished.byPartition().containsKey(index);
+    }
+
+    /** The hashes of the keys for which a partition {@link #isWaiting}; null for all. */
+    public @Nullable Set<Integer> waitingKeys(int index) {
+        if (!isWaiting(index)) {
+            return Set.of();
+        }
+        if (isOpening() || !IntStream.range(0, index).allMatch(this::hasReleased)) {
+            return null;
+        }
+        Set<Integer> all = new HashSet<>();
+        unfinished
+                .byPartition()
+                .forEach(
+                        (lower, hashes) -> {
+                            if (lower < index && awaits(lower)) {
+                                all.addAll(hashes);
+                            }
+                        });
+        return all;
+    }
+
     public byte[] encode() {
-        return ByteBuffer.allocate(14)
-                .put((byte) base)
-                .put((byte) target)
-                .put((byte) count)
-                .put((byte) former)
-                .put((byte) fenced)
-                .put((byte) settled)
-                .putInt(reported)
-                .putInt(round)
-                .array();
+        ByteBuffer row =
+                ByteBuffer.allocate(14 + unfinished.bytes())
+                        .put((byte) base)
+                        .put((byte) target)
+                        .put((byte) count)
+                        .put((byte) former)
+                        .put((byte) fenced)
+                        .put((byte) settled)
+                        .putInt(reported)
+                        .putInt(round);
+        unfinished.putTo(row);
+        return row.array();
     }
 
     static PartitionLayout decode(byte[] value) {
@@ -123,6 +197,7 @@ public record PartitionLayout(
                 row.get(),
                 row.get(),
                 row.getInt(),
-                row.getInt());
+                row.getInt(),
+                UnfinishedKeys.from(row));
     }
 }

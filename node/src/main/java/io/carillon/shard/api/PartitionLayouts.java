@@ -17,7 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,12 @@ public final class PartitionLayouts {
 
     private final @Nullable MetadataStore store;
     private volatile Map<String, Declared> declared = Map.of();
+    private final AtomicInteger spread = new AtomicInteger();
+
+    /** A row can list thousands of keys, and is needed for each message. */
+    private final Map<String, Decoded> decoded = new ConcurrentHashMap<>();
+
+    private record Decoded(long revision, PartitionLayout layout) {}
 
     /** Changes that wait for a consumer's write in flight. Guarded by this. */
     private final Map<String, List<UnaryOperator<PartitionLayout>>> pending = new HashMap<>();
@@ -50,6 +60,7 @@ public final class PartitionLayouts {
 
     /** To be called after each change of a definition or of {@link #TABLE}. */
     public void declare(List<PartitionedConsumer> all) {
+        decoded.clear();
         Map<String, Declared> next = new LinkedHashMap<>();
         for (PartitionedConsumer each : all) {
             next.put(
@@ -67,7 +78,30 @@ public final class PartitionLayouts {
 
     /** {@code base} applies if it has never grown. */
     public PartitionLayout of(String consumer, int base) {
-        return decode(row(consumer), base);
+        MetadataRow row = row(consumer);
+        if (row == null) {
+            return PartitionLayout.initial(base);
+        }
+        Decoded known = decoded.get(consumer);
+        if (known == null || known.revision() != row.revision()) {
+            known = new Decoded(row.revision(), decode(row, base));
+            decoded.put(consumer, known);
+        }
+        return known.layout();
+    }
+
+    /** A different hash for each job that needs no order. */
+    public int nextSpread() {
+        return spread.incrementAndGet() & Integer.MAX_VALUE;
+    }
+
+    public boolean allowsSpread() {
+        return store != null && store.features().allows(Capability.KEYED_PARTITIONS);
+    }
+
+    /** Whether this node may lack a change that makes added partitions wait. */
+    public boolean mayBeOutdated() {
+        return store != null && store.mayHaveMissedFence();
     }
 
     private @Nullable MetadataRow row(String consumer) {
@@ -86,9 +120,7 @@ public final class PartitionLayouts {
 
     /** Whether another partition may still have earlier messages of this one's keys. */
     public boolean isWaiting(String consumer, int base, int index) {
-        return index >= base
-                && ((store != null && store.mayHaveMissedFence())
-                        || of(consumer, base).isWaiting(index));
+        return index >= base && (mayBeOutdated() || of(consumer, base).isWaiting(index));
     }
 
     /**
@@ -108,18 +140,17 @@ public final class PartitionLayouts {
                         > index;
     }
 
-    /** Whether a queued message's key is known to belong to that partition under that count. */
-    public boolean stays(String consumer, Message queued, int index, int count) {
+    /** The hash of a queued message's key; empty if that is unknown. */
+    public OptionalInt keyHash(String consumer, Message queued) {
         Declared each = declared.get(consumer);
         Stamp stamp = Stamp.of(queued);
         if (each == null
                 || !each.consumer().keepsOrder()
                 || stamp == null
                 || !stamp.hasWholeClient()) {
-            return false;
+            return OptionalInt.empty();
         }
-        int hash = each.consumer().keyHash(queued.topic(), stamp.client());
-        return Partitions.indexOf(hash, each.layout().base(), count) == index;
+        return OptionalInt.of(each.consumer().keyHash(queued.topic(), stamp.client()));
     }
 
     /** Starts to add the partitions that the definition asks for. */
@@ -136,9 +167,18 @@ public final class PartitionLayouts {
         return each == null ? 0 : each.consumer().partitions();
     }
 
-    /** A partition has done what that layout awaits. Repeat it while the layout still does. */
-    public void report(String consumer, int index, PartitionLayout seen) {
-        change(consumer, seen.base(), layout -> layout.withReport(index, seen));
+    /**
+     * A partition has done what that layout awaits, except for the unfinished keys. Repeat it while
+     * the layout still does.
+     */
+    public void report(String consumer, int index, PartitionLayout seen, Set<Integer> unfinished) {
+        change(
+                consumer,
+                seen.base(),
+                layout ->
+                        unfinished.isEmpty()
+                                ? layout.withReport(index, seen)
+                                : layout.withUnfinished(index, seen, unfinished));
     }
 
     /** Completes once no node routes by an earlier layout. */

@@ -14,7 +14,8 @@ public record ReaderLag(
         String filter,
         long messages,
         long ageMillis,
-        int retentionPercent) {
+        int retentionPercent,
+        boolean estimated) {
     public static final Comparator<ReaderLag> WORST_FIRST =
             Comparator.comparingInt(ReaderLag::retentionPercent)
                     .thenComparingLong(ReaderLag::ageMillis)
@@ -29,6 +30,7 @@ public record ReaderLag(
                 filter,
                 messages + other.messages,
                 Math.max(ageMillis, other.ageMillis),
-                Math.max(retentionPercent, other.retentionPercent));
+                Math.max(retentionPercent, other.retentionPercent),
+                estimated || other.estimated);
     }
 }

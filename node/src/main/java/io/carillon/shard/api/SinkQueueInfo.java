@@ -8,6 +8,9 @@ import java.util.List;
  * @param oldestMillis when the first message that waits was queued; 0 if none does
  * @param dropped messages that the sink has missed at a full queue, in this leadership
  * @param refused messages whose publishers were refused at a full queue, likewise
+ * @param missed at most so many messages left its streams unread, likewise
+ * @param sourceProblem why it cannot read a stream; empty if it can
+ * @param sourceWarning empty unless its filters overlap
  */
 public record SinkQueueInfo(
         SinkSession session,
@@ -18,4 +21,7 @@ public record SinkQueueInfo(
         long dropped,
         long refused,
         DeadLetterCount deadLetters,
-        PartitionLayout layout) {}
+        PartitionLayout layout,
+        long missed,
+        String sourceProblem,
+        String sourceWarning) {}

@@ -1,10 +1,12 @@
 package io.carillon.shard.queue;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.StreamCursor;
+import io.carillon.record.StreamOrigin;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
@@ -174,10 +176,22 @@ public final class StreamFeed implements ReaderSession {
             boolean retain,
             Subscription subscription) {
         if (StreamSource.isConsumer(client)) {
-            StreamSource.add(shard, client, entry, message, scheduler);
+            StreamSource.add(shard, client, entry, origin(entry, subscription), message, scheduler);
         } else {
             writer.add(message, qos, retain, subscription.identifier());
         }
+    }
+
+    private @Nullable StreamOrigin origin(StreamEntry entry, Subscription subscription) {
+        if (!shard.settings().features().allows(Capability.STREAM_ORIGINS)) {
+            return null;
+        }
+        String filter = subscription.filter().text();
+        StreamCursor cursor = Objects.requireNonNull(session.streams().get(filter));
+        long pass =
+                (cursor.stream() + cursor.startedMillis()) * 0x9E3779B97F4A7C15L
+                        + filter.hashCode();
+        return new StreamOrigin(cursor.stream(), entry.partition(), entry.offset(), pass << 1 | 1);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.shard.queue;
 
 import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.DeliveryProperties;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -12,6 +13,7 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
 import io.carillon.record.StreamCursor;
+import io.carillon.record.StreamOrigin;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.api.QueueKind;
@@ -40,7 +42,7 @@ public final class StreamSource {
 
     private StreamSource() {}
 
-    static boolean isConsumer(Client client) {
+    public static boolean isConsumer(Client client) {
         return client.kind() == QueueKind.SINK || client.kind() == QueueKind.WORK_QUEUE;
     }
 
@@ -118,15 +120,20 @@ public final class StreamSource {
             ShardContext shard,
             Client client,
             StreamEntry entry,
+            @Nullable StreamOrigin origin,
             Message message,
             SendScheduler scheduler) {
         SinkQueue sink = client.sink();
+        String gap = message.properties().find(DeliveryProperties.GAP);
+        if (sink != null && gap != null) {
+            sink.passedGap(Long.parseLong(gap));
+        }
         if (sink != null && sink.session.isOwn(entry.clientId())) {
             return;
         }
         DurableSubscriber queue = client.requireSubscriber();
         Outbox outbox = queue.session().outbox();
-        Stamp stamp = new Stamp(entry.arrivalMillis(), entry.clientId(), entry.user());
+        Stamp stamp = new Stamp(entry.arrivalMillis(), entry.clientId(), entry.user(), origin);
         Message copy = sink == null ? stamp.onExpiring(message) : stamp.on(message);
         shard.queues().begin(copy, false, false);
         Queued queued =

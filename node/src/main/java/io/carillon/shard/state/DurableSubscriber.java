@@ -46,7 +46,9 @@ public final class DurableSubscriber implements Subscriber {
         this.client = client;
         this.session = session;
         this.kind = QueueKind.of(session.row());
-        SinkSession stored = SinkStates.read(shard, client.id, session.row().principal());
+        SinkSession stored =
+                SinkStates.read(
+                        shard.store(), shard.number(), client.id, session.row().principal());
         this.sink = stored == null ? null : new SinkQueue(stored);
         if (stored != null) {
             this.partition =

@@ -21,4 +21,7 @@ public interface JobDispatcher {
 
     /** Forgets a message that is about to be removed; false if it is in use and must stay. */
     boolean withdraw(long seq);
+
+    /** Like {@link #withdraw}, also for a job in flight, which is then never delivered again. */
+    void discard(long seq);
 }

@@ -1,17 +1,20 @@
 package io.carillon.shard.state;
 
-import io.carillon.mqtt.packet.Message;
-import io.carillon.record.Queued;
+import io.carillon.metadata.Capability;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
-import io.carillon.session.Outbox;
 import io.carillon.shard.api.PartitionLayout;
 import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.UnfinishedKeys;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.PartitionAddress;
 import io.carillon.topic.Partitions;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A session as one partition of a work queue or sink, and its part in their growth. On the shard's
@@ -22,8 +25,6 @@ public final class QueuePartition {
     private static final long GRACE_MILLIS = 2_000;
 
     private static final long RETRY_MILLIS = 100;
-    private static final int SCAN_ENTRIES = 1_024;
-    private static final long SCAN_BYTES = 1 << 20;
 
     private final ShardContext shard;
     private final DurableSession session;
@@ -44,8 +45,12 @@ public final class QueuePartition {
     /** The count for which it has been drained. */
     private int drainedCount;
 
-    /** No queued message below this position has a key that moves under {@link #fencedCount}. */
-    private long scannedSeq;
+    /** For {@link #fencedCount}. */
+    private @Nullable MovedKeyScan scan;
+
+    // The last result of waitingKeys.
+    private @Nullable PartitionLayout waitingLayout;
+    private @Nullable Set<Integer> waitingKeys;
 
     private boolean busy;
 
@@ -108,7 +113,9 @@ public final class QueuePartition {
     public boolean isOvertaken(Publication publication) {
         PartitionLayout layout = layout();
         int drained =
-                Math.max(drainedCount, layout.awaits(index) ? layout.settled() : layout.count());
+                Math.max(
+                        drainedCount,
+                        layout.hasReleased(index) ? layout.count() : layout.settled());
         return countOf(publication) < drained
                 && layouts.hasMoved(consumer, publication, index, drained);
     }
@@ -116,6 +123,19 @@ public final class QueuePartition {
     /** Whether another partition may still have earlier messages of its keys. */
     public boolean isWaiting() {
         return layouts.isWaiting(consumer, wanted.count(), index);
+    }
+
+    /** The hashes of the keys for which it {@link #isWaiting}; null for all. */
+    public @Nullable Set<Integer> waitingKeys() {
+        if (index >= wanted.count() && layouts.mayBeOutdated()) {
+            return null;
+        }
+        PartitionLayout layout = layout();
+        if (!layout.equals(waitingLayout)) {
+            waitingKeys = layout.waitingKeys(index);
+        }
+        waitingLayout = layout;
+        return waitingKeys;
     }
 
     /**
@@ -141,18 +161,26 @@ public final class QueuePartition {
             shard.routeAnnouncer()
                     .await(
                             shard.number(),
-                            () -> shard.later(() -> reportOnceDurable(layout, ordered)));
+                            () -> shard.later(() -> reportOnceDurable(layout, ordered, Set.of())));
         } else if (ordered && fencedCount < layout.count()) {
             fence(layout.count());
-        } else if (!ordered || isDrained(layout.count())) {
-            drainedCount = layout.count();
-            busy = true;
-            reportOnceDurable(layout, ordered);
+        } else {
+            Set<Integer> unfinished = ordered ? unfinishedKeys(layout) : Set.of();
+            if (unfinished != null
+                    && !unfinished.equals(layout.unfinished().byPartition().get(index))) {
+                drainedCount = layout.count();
+                busy = true;
+                reportOnceDurable(layout, ordered, unfinished);
+            }
         }
     }
 
     private void fence(int count) {
-        scannedSeq = 0;
+        scan =
+                new MovedKeyScan(
+                        session.outbox(),
+                        message -> layouts.keyHash(consumer, message),
+                        hash -> Partitions.indexOf(hash, wanted.count(), count) == index);
         busy = true;
         var _ =
                 layouts.fence()
@@ -167,38 +195,25 @@ public final class QueuePartition {
                                                 }));
     }
 
-    /** A message whose key stays here delays no other partition, however long it is retried. */
-    private boolean isDrained(int count) {
-        Outbox outbox = session.outbox();
-        long endSeq = newestCount < count ? outbox.endSeq() : olderEndSeq;
-        if (outbox.size().messages() == 0 || outbox.oldestSeq() >= endSeq) {
-            return true;
-        }
-        List<Queued> page;
+    /** Null while they are unknown. A sink writes in order, so it has no use for a list. */
+    private @Nullable Set<Integer> unfinishedKeys(PartitionLayout layout) {
+        boolean lists =
+                QueueKind.of(session.row()) == QueueKind.WORK_QUEUE
+                        && shard.settings().features().allows(Capability.KEYED_PARTITIONS);
         try {
-            page = outbox.peek(scannedSeq, SCAN_ENTRIES, SCAN_BYTES);
-            // The byte limit also counts finished messages.
-            if (page.isEmpty()) {
-                page = outbox.peek(scannedSeq, 1, Long.MAX_VALUE);
-            }
+            return Objects.requireNonNull(scan)
+                    .advance(
+                            newestCount < layout.count() ? session.outbox().endSeq() : olderEndSeq,
+                            lists ? UnfinishedKeys.KEYS_MAX / layout.former() : 0);
         } catch (StorageException _) {
             // The queue's reader reports it, and the rest of the shard's tick must run.
-            return false;
+            return null;
         }
-        for (Queued entry : page) {
-            Message message = entry.message();
-            if (entry.seq() < endSeq
-                    && (message == null || !layouts.stays(consumer, message, index, count))) {
-                return false;
-            }
-            scannedSeq = Math.min(endSeq, entry.seq() + 1);
-        }
-        return scannedSeq >= endSeq
-                || (page.isEmpty() && outbox.oldestSeq() + outbox.readable() >= endSeq);
     }
 
     /** The write conflicts with those of other leaders, so it is repeated soon. */
-    private void reportOnceDurable(PartitionLayout layout, boolean ordered) {
+    private void reportOnceDurable(
+            PartitionLayout layout, boolean ordered, Set<Integer> unfinished) {
         if (!shard.journal().takesMore()) {
             busy = false;
             return;
@@ -209,12 +224,14 @@ public final class QueuePartition {
         shard.journal()
                 .whenDurable(
                         () -> {
-                            layouts.report(consumer, index, layout);
+                            layouts.report(consumer, index, layout, unfinished);
                             shard.schedule(
                                     RETRY_MILLIS,
                                     () -> {
                                         busy = false;
-                                        advanceGrowth(ordered);
+                                        if (unfinished.isEmpty()) {
+                                            advanceGrowth(ordered);
+                                        }
                                     });
                         },
                         () -> busy = false);

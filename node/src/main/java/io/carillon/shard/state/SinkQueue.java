@@ -10,6 +10,9 @@ public final class SinkQueue {
     public long refused;
 
     private @Nullable Runnable reader;
+    private long passedGaps;
+    private long knownGaps;
+    private long missed;
 
     SinkQueue(SinkSession session) {
         this.session = session;
@@ -26,5 +29,20 @@ public final class SinkQueue {
         if (waiting != null) {
             waiting.run();
         }
+    }
+
+    /** A message was queued that follows so many lost ones in its stream. */
+    public void passedGap(long messages) {
+        passedGaps += messages;
+    }
+
+    /**
+     * The messages that its streams lost unread, given the gaps that no message follows yet. A seek
+     * clears those, but not this count.
+     */
+    public long missed(long openGaps) {
+        missed += Math.max(0, passedGaps + openGaps - knownGaps);
+        knownGaps = passedGaps + openGaps;
+        return missed;
     }
 }

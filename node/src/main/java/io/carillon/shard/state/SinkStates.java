@@ -4,6 +4,7 @@ import io.carillon.metadata.store.LeaderRows;
 import io.carillon.record.Principal;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.storage.StoreView;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -36,7 +37,8 @@ public final class SinkStates {
     private SinkStates() {}
 
     /** Null if the session is not a sink's queue. */
-    public static @Nullable SinkSession read(ShardContext shard, String clientId, Principal owner) {
+    public static @Nullable SinkSession read(
+            StoreView store, int shard, String clientId, Principal owner) {
         if (QueueKind.reservedFor(clientId) != QueueKind.SINK) {
             return null;
         }
@@ -48,7 +50,7 @@ public final class SinkStates {
         if (!owner.equals(OWNER)) {
             return unpack(id.group(1), index, owner);
         }
-        byte[] row = ROWS.get(shard.store(), shard.number(), clientId);
+        byte[] row = ROWS.get(store, shard, clientId);
         SinkSession stored = row == null ? null : decode(id.group(1), index, row);
         return stored != null && stored.clientId().equals(clientId) ? stored : null;
     }
@@ -70,6 +72,7 @@ public final class SinkStates {
     public static void delete(ShardContext shard, @Nullable SinkQueue queue) {
         if (queue != null && queue.session.inStore() && shard.journal().isOpen()) {
             shard.journal().append(ROWS.write(shard.number(), queue.session.clientId(), null));
+            shard.journal().append(RestorePoints.deletion(shard.number(), queue.session));
         }
     }
 

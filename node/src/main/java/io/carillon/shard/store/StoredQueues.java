@@ -248,6 +248,11 @@ public final class StoredQueues implements QueueStore {
         origins.put(new PublishSource(received.session(), received.via()), received);
     }
 
+    /** The first position at or after that one which has not left the queue. */
+    public long nextQueued(long session, long seq) {
+        return of(session).nextUnfinished(seq);
+    }
+
     /** Removes an entry. This is the only way out of a stored queue. */
     public void remove(long session, long seq, QueueExit exit) {
         SessionQueue queue = of(session);

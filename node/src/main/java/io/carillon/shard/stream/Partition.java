@@ -42,6 +42,7 @@ final class Partition {
     private final Consumer<Partition> onChange;
     private final List<StreamEntry> chunk = new ArrayList<>();
     private final List<RowChange> rows = new ArrayList<>();
+    private final long offsetFloor;
     private final Density density = new Density();
     private long measuredMillis;
     private long chunkBytes;
@@ -50,7 +51,9 @@ final class Partition {
     private volatile @Nullable PartitionStats stats;
 
     /** {@code onChange} must have {@link #drainTo} called for the journal's next record. */
-    Partition(ShardContext shard, Checkpoint state, Consumer<Partition> onChange) {
+    Partition(
+            ShardContext shard, Checkpoint state, long offsetFloor, Consumer<Partition> onChange) {
+        this.offsetFloor = offsetFloor;
         this.shard = shard;
         this.state = state;
         this.onChange = onChange;
@@ -101,6 +104,11 @@ final class Partition {
         return shard.store().footprint(Spaces.COUNTERS, from, keys.end(kind, ""));
     }
 
+    /** The lowest offset for new messages since the last restore. */
+    long offsetFloor() {
+        return offsetFloor;
+    }
+
     long oldestMillis() {
         return oldestMillis;
     }
@@ -111,7 +119,7 @@ final class Partition {
         StreamEntry entry =
                 new StreamEntry(
                         keys.partition(),
-                        state.end,
+                        Math.max(state.end, offsetFloor),
                         arrivalMillis(),
                         publication.message(),
                         publication.qos(),

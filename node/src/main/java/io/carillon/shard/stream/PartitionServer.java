@@ -6,7 +6,6 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamEntry;
-import io.carillon.stream.StreamLag;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.StreamStore;
 import io.carillon.stream.partition.PartitionId;
@@ -46,8 +45,7 @@ final class PartitionServer {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     private static final int POLL_TICKS = 2;
-    private static final int SAMPLE_MESSAGES = 64;
-    private static final int SAMPLE_BYTES = 64 << 10;
+
     private static final int ERASED_MESSAGES = 2_048;
     private static final int ERASED_BYTES = 2 << 20;
 
@@ -180,7 +178,8 @@ final class PartitionServer {
                         : new DisplacedTopics(shard, partition.keys).addTo(slice, read);
             }
             case PartitionRequest.Lag lag ->
-                    new PartitionResponse.Unread(lag(partition, lag, retainedSince, now));
+                    new PartitionResponse.Unread(
+                            PartitionLag.measure(partition, lag, retainedSince, now));
             case Seek(long millis) ->
                     new Offset(partition.offsetAt(Math.max(millis, retainedSince)));
             case PartitionRequest.End _ -> {
@@ -205,34 +204,6 @@ final class PartitionServer {
                 yield new Offset(partition.state.head);
             }
         };
-    }
-
-    /** Counts the first matches, and assumes that the rest are as dense. */
-    private static StreamLag lag(
-            Partition partition, PartitionRequest.Lag request, long retainedSince, long now) {
-        Checkpoint state = partition.state;
-        Read read =
-                new Read(
-                        request.filter(),
-                        request.from(),
-                        request.sinceMillis(),
-                        Long.MAX_VALUE,
-                        false,
-                        SAMPLE_MESSAGES,
-                        SAMPLE_BYTES,
-                        true);
-        Slice sample = new SliceReader(partition, read, retainedSince, now).read(state.end);
-        if (sample.entries().isEmpty()) {
-            return new StreamLag(0, Long.MAX_VALUE, 0, state.bytes);
-        }
-        StreamEntry first = sample.entries().getFirst();
-        long ahead = state.end - first.offset();
-        long messages = sample.entries().size() * ahead / (sample.next() - first.offset());
-        return new StreamLag(
-                Math.min(messages, state.messages),
-                first.arrivalMillis(),
-                (double) ahead / (state.end - state.head),
-                state.bytes);
     }
 
     private static Changes changes(Partition partition, long from) {

@@ -3,6 +3,7 @@ package io.carillon.shard.stream;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.state.RestorePoints;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Spaces;
 import io.carillon.shard.store.StreamKeys;
@@ -35,6 +36,7 @@ final class Partitions {
     private final Supplier<ShardRecord> turnRecord = this::drain;
     private byte @Nullable [] loadFrom;
     private long recordBytes;
+    private long offsetFloor;
 
     Partitions(ShardContext shard, Consumer<PartitionId> onCommit) {
         this.shard = shard;
@@ -54,12 +56,14 @@ final class Partitions {
                                 Spaces.COUNTERS,
                                 from,
                                 StreamKeys.first(shard.number(), StreamKeys.CHECKPOINT + 1))) {
+            offsetFloor = RestorePoints.latest(shard.store(), shard.number());
             if (!cursor.seek(from)) {
                 loadFrom = null;
                 return false;
             }
             Partition partition =
-                    new Partition(shard, Checkpoint.decode(cursor.value()), this::gather);
+                    new Partition(
+                            shard, Checkpoint.decode(cursor.value()), offsetFloor, this::gather);
             partition.recover();
             loaded.put(partition.state.id, partition);
             loadFrom = partition.keys.end(StreamKeys.CHECKPOINT, "");
@@ -102,7 +106,7 @@ final class Partitions {
     }
 
     Partition empty(PartitionId id) {
-        return new Partition(shard, new Checkpoint(id), this::gather);
+        return new Partition(shard, new Checkpoint(id), offsetFloor, this::gather);
     }
 
     /** Any thread. */

@@ -1,17 +1,31 @@
 package io.carillon.shard.work;
 
 import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.stream.StreamId;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The waiting jobs in memory, arranged so that each worker's next one is found without a scan. */
 sealed interface Backlog permits SharedBacklog, StickyBacklog {
-    /** {@code onDrained} gets each sticky key that has no more waiting jobs here. */
-    static Backlog of(Strategy strategy, Consumer<String> onDrained) {
+    /**
+     * {@code onDrained} gets each sticky key that has no more waiting jobs here. The partition key
+     * of a {@code keyed} source stream replaces the topic.
+     */
+    static Backlog of(Strategy strategy, @Nullable StreamId keyed, Consumer<String> onDrained) {
         return switch (strategy) {
             case ROUND_ROBIN, LEAST_LOADED -> new SharedBacklog();
-            case STICKY_TOPIC -> new StickyBacklog(job -> job.topic, onDrained);
+            case STICKY_TOPIC ->
+                    new StickyBacklog(
+                            job ->
+                                    keyed == null
+                                            ? job.topic
+                                            : keyed.orderKey(
+                                                    job.topic.substring(
+                                                            StreamFilter.deliveryPrefix(job.topic)
+                                                                    .length())),
+                            onDrained);
             case STICKY_PUBLISHER -> new StickyBacklog(job -> job.publisher, onDrained);
         };
     }

@@ -45,6 +45,9 @@ final class Job {
     Isolation isolation = Isolation.NONE;
     boolean wasAssigned;
 
+    /** Whether it has left the stored queue while a worker had it. */
+    boolean discarded;
+
     /** The stored message, while {@link JobStore} caches it. */
     @Nullable Message cached;
 

@@ -13,11 +13,13 @@ import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.JobFailureRows;
+import io.carillon.shard.state.QueuePartition;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The stored side of a work queue: its session, its jobs' failures and its dead letters. */
@@ -61,9 +63,9 @@ final class JobStore {
         return closed || queue.session().ended() || letters.session().ended();
     }
 
-    /** Whether another partition may still have earlier jobs of its keys. */
-    boolean isWaiting() {
-        return queue.partition().isWaiting();
+    /** See {@link QueuePartition#waitingKeys}. */
+    @Nullable Set<Integer> waitingKeys() {
+        return queue.partition().waitingKeys();
     }
 
     boolean readsStream() {
@@ -227,7 +229,7 @@ final class JobStore {
     }
 
     boolean isPurged(Job job) {
-        return job.seq < outbox().oldestSeq();
+        return job.discarded || job.seq < outbox().oldestSeq();
     }
 
     void remove(Job job, QueueExit exit) {

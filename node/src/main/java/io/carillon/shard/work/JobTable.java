@@ -3,12 +3,16 @@ package io.carillon.shard.work;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.JobFailures;
 import io.carillon.session.QueueExit;
 import io.carillon.shard.state.DeadLetterQueue;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.work.Job.State;
 import io.carillon.storage.StorageException;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +44,7 @@ final class JobTable {
     private final LinkedHashSet<Job> dead = new LinkedHashSet<>();
     private final SpilledJobs spilled = new SpilledJobs();
     private Backlog backlog;
+    private @Nullable StreamId keyed;
     private WorkQueueConfig config;
     private long heapBytes;
     private long nextExpiryMillis = Message.NEVER;
@@ -56,23 +61,38 @@ final class JobTable {
         this.store = store;
         this.wake = wake;
         this.config = config;
-        this.backlog = Backlog.of(config.strategy(), spilled::drained);
+        this.backlog = Backlog.of(config.strategy(), null, spilled::drained);
     }
 
     Backlog backlog() {
         return backlog;
     }
 
-    void configure(WorkQueueConfig next, List<Worker> workers) {
+    /** Returns whether the backlog was rebuilt. */
+    boolean configure(WorkQueueConfig next, List<Worker> workers) {
         Strategy before = config.strategy();
         config = next;
-        if (next.strategy() == before) {
-            return;
+        StreamId nextKeyed = keyedSource();
+        if (next.strategy() == before && Objects.equals(keyed, nextKeyed)) {
+            return false;
         }
+        keyed = nextKeyed;
         rewind();
-        backlog = Backlog.of(next.strategy(), spilled::drained);
+        backlog = Backlog.of(next.strategy(), keyed, spilled::drained);
         workers.forEach(worker -> worker.jobs().forEach(job -> backlog.assigned(job, worker)));
         jobs.values().stream().filter(Job::isWaiting).forEach(backlog::add);
+        return true;
+    }
+
+    /** The source stream if it has a partition key. The jobs of a deleted one keep theirs. */
+    private @Nullable StreamId keyedSource() {
+        StreamFilter source = StreamFilter.of(TopicFilter.of(config.filter()));
+        StreamSpec stream =
+                source == null ? null : shard.settings().features().streams().find(source.stream());
+        if (stream == null) {
+            return keyed;
+        }
+        return stream.id().keyLevels() == 0 ? null : stream.id();
     }
 
     @Nullable Job oldest() {
@@ -266,6 +286,10 @@ final class JobTable {
 
     /** Takes back a job in flight that has not failed. */
     void requeue(Job job) {
+        if (job.discarded) {
+            finish(job);
+            return;
+        }
         mayBeStuck |= job.wasSkipped();
         enqueue(job, State.READY);
         release(job);
@@ -273,6 +297,10 @@ final class JobTable {
 
     /** Takes back a failed job. No worker sees its new delivery count before that is committed. */
     void fail(Job job, JobFailures failures) {
+        if (job.discarded) {
+            finish(job);
+            return;
+        }
         store.save(job, failures);
         job.isolation = RetryPolicy.isolation(failures, config.deliveriesMax());
         if (failures.deadReason() != null) {
@@ -356,6 +384,17 @@ final class JobTable {
         }
         boolean isParked = parked != null && seq >= parked.seq;
         return store.withdrawUnread(seq) || isParked || !spilled.isEmpty();
+    }
+
+    void discard(long seq) {
+        Job job = jobs.get(seq);
+        if (job == null) {
+            store.withdrawUnread(seq);
+        } else if (job.state == State.IN_FLIGHT) {
+            job.discarded = true;
+        } else {
+            forget(job);
+        }
     }
 
     /** Drops the expired and purged jobs that no worker has. */

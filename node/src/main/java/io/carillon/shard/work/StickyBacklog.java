@@ -24,6 +24,7 @@ final class StickyBacklog implements Backlog {
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
     private final Map<Worker, Share> shares = new LinkedHashMap<>();
     private int rememberedBytes;
+    private Set<Integer> held = Set.of();
 
     /**
      * Jobs that all workers have skipped, and later ones of their key and topic, until the next
@@ -80,6 +81,15 @@ final class StickyBacklog implements Backlog {
     StickyBacklog(Function<Job, String> keyOf, Consumer<String> onDrained) {
         this.keyOf = keyOf;
         this.onDrained = onDrained;
+    }
+
+    /** Offers no job of the keys with these hashes, whose earlier jobs are in another partition. */
+    void hold(Set<Integer> hashes) {
+        boolean changed = !hashes.equals(held);
+        held = hashes;
+        if (changed) {
+            List.copyOf(lanes.values()).forEach(this::refresh);
+        }
     }
 
     String keyOf(Job job) {
@@ -216,6 +226,7 @@ final class StickyBacklog implements Backlog {
         Job first = lane.waiting.firstEntry().getValue();
         if (owner != null
                 && first.state == Job.State.READY
+                && !held.contains(lane.key.hashCode())
                 && (lane.inFlight == 0 || owner.worker.equals(lane.holder))) {
             (first.isolation == Job.Isolation.FROM_SUSPECTS ? owner.suspects : owner.offers)
                     .put(first.seq, first);

@@ -85,12 +85,11 @@ final class WorkQueue implements JobDispatcher {
 
     /** Applies changed settings; workers keep what they have. */
     void configure(WorkQueueSpec next) {
-        if (next.config().strategy() != spec.config().strategy()) {
+        if (jobs.configure(next.config(), workers.all())) {
             balanced = null;
         }
         if (!next.equals(spec)) {
             spec = next;
-            jobs.configure(next.config(), workers.all());
             workers.configure(next.config());
             wake();
         }
@@ -263,8 +262,15 @@ final class WorkQueue implements JobDispatcher {
         }
         moveDeadLetters();
         store.releasePublishers();
-        if (spec.config().strategy().isSticky() && store.isWaiting()) {
-            return;
+        if (store.readsStream()) {
+            configure(spec); // the stream may be newer than the last tick
+        }
+        if (jobs.backlog() instanceof StickyBacklog sticky) {
+            Set<Integer> waiting = store.waitingKeys();
+            if (waiting == null) {
+                return;
+            }
+            sticky.hold(waiting);
         }
         jobs.endBackoffs();
         if (balanced == null) {
@@ -355,6 +361,11 @@ final class WorkQueue implements JobDispatcher {
     @Override
     public boolean withdraw(long seq) {
         return jobs.withdraw(seq);
+    }
+
+    @Override
+    public void discard(long seq) {
+        jobs.discard(seq);
     }
 
     /** Called about once a second. */

@@ -1,9 +1,13 @@
 package io.carillon.sink.api;
 
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A write that failed without effect, possibly because of one of its messages. */
+/**
+ * A write that failed, possibly because of one of its messages. It can be repeated without a
+ * duplicate.
+ */
 public final class RecordRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -21,6 +25,7 @@ public final class RecordRefused extends Exception {
     private final Blame blame;
     private final String code;
     private final Duration patience;
+    private transient Screening screening = Screening.NONE;
 
     /** A message that can never be written. */
     public RecordRefused(String reason, SinkMessage culprit) {
@@ -46,6 +51,21 @@ public final class RecordRefused extends Exception {
 
     public static RecordRefused unclear(String reason, String code, Duration patience) {
         return new RecordRefused(reason, null, Blame.UNCLEAR, code, patience);
+    }
+
+    /** The target has said which messages of the batch it refuses. */
+    public static RecordRefused partly(String reason, Screening screening) {
+        RecordRefused refusal = likely(reason, null);
+        refusal.screening = screening;
+        return refusal;
+    }
+
+    public Screening screening() {
+        return screening;
+    }
+
+    public SinkMessage requireCulprit() {
+        return Objects.requireNonNull(culprit);
     }
 
     /** Null if the error does not identify the message. */

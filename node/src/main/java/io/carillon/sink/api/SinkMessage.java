@@ -9,7 +9,9 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
+import io.carillon.record.StreamOrigin;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +65,22 @@ public final class SinkMessage {
         return stamp;
     }
 
-    /** The same each time that it is passed on, and like no other message's. */
+    /**
+     * The same each time that it is written or read from its stream, and like no other message's.
+     */
     public String id() {
-        return queueId + "-" + queued.seq() + "-" + Long.toHexString(position().checksum());
+        StreamOrigin origin = stamp.origin();
+        if (origin == null) {
+            return queueId + "-" + queued.seq() + "-" + Long.toHexString(position().checksum());
+        }
+        // The time tells apart the streams of two clusters.
+        return HexFormat.of().toHexDigits(origin.stream())
+                + "-"
+                + origin.partition()
+                + "-"
+                + origin.offset()
+                + "-"
+                + Long.toHexString(stamp.millis());
     }
 
     /** That of a target whose last message this is. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /** Makes the requests of messages. */
 final class HttpRequests {
@@ -58,11 +59,13 @@ final class HttpRequests {
                     Template.of("${time}"));
 
     private final HttpConfig config;
+    private final PartialWrites influx;
     private final Optional<LineTemplate> lineTemplate;
     private final Map<String, Template> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final HttpHeaders common = new DefaultHttpHeaders().set("User-Agent", "Carillon");
 
-    HttpRequests(HttpConfig config, TargetSetup setup) throws IOException {
+    HttpRequests(HttpConfig config, TargetSetup setup, PartialWrites influx) throws IOException {
+        this.influx = influx;
         this.config = config;
 
         this.lineTemplate =
@@ -109,7 +112,7 @@ final class HttpRequests {
             }
         }
         if (config.takesBatches()) {
-            all.set("Idempotency-Key", first.id() + "+" + messages.size());
+            all.set("Idempotency-Key", batchId(messages));
         }
         byte[] body =
                 config.takesBatches()
@@ -119,6 +122,21 @@ final class HttpRequests {
             all.set(CONTENT_TYPE, contentType(first, body));
         }
         return new Request(target(first), all, body);
+    }
+
+    /**
+     * A replay may merge a stream's partitions in another order, so its first message and size
+     * don't identify a batch.
+     */
+    private static String batchId(List<SinkMessage> messages) {
+        String id = messages.getFirst().id() + "+" + messages.size();
+        long span = messages.getLast().queued().seq() - messages.getFirst().queued().seq() + 1;
+        if (span == messages.size() && messages.getFirst().stamp().origin() == null) {
+            return id;
+        }
+        CRC32C members = new CRC32C();
+        messages.forEach(each -> members.update(each.id().getBytes(UTF_8)));
+        return id + "-" + Long.toHexString(members.getValue());
     }
 
     private String target(SinkMessage message) throws RecordRefused {
@@ -185,7 +203,7 @@ final class HttpRequests {
         return body == null ? new byte[0] : body;
     }
 
-    private boolean isInflux() {
+    boolean isInflux() {
         return config.format().orElse(null) == HttpConfig.Format.INFLUX;
     }
 
@@ -193,8 +211,7 @@ final class HttpRequests {
         StringJoiner batch =
                 config.array() ? new StringJoiner(",", "[", "]") : new StringJoiner("\n", "", "\n");
         for (SinkMessage message : messages) {
-            batch.add(
-                    isInflux() ? new LineProtocol(config.influx(), message).line() : json(message));
+            batch.add(isInflux() ? influx.point(message).line() : json(message));
         }
         return batch.toString().getBytes(UTF_8);
     }

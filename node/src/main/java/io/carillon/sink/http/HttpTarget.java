@@ -7,6 +7,7 @@ import io.carillon.remote.RemoteFiles;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.RetryLater;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
@@ -21,6 +22,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -43,12 +45,14 @@ public final class HttpTarget implements SinkTarget {
     private final HttpConnection connection;
     private final HttpConfig config;
     private final TargetSetup setup;
+    private final PartialWrites influx;
     private HttpRequests requests;
     private ResponseExcerpts excerpts;
 
     public HttpTarget(HttpConfig config, TargetSetup setup) throws IOException {
         this.config = config;
         this.setup = setup;
+        this.influx = new PartialWrites(config.influx());
         loadCredentials();
         Optional<RemoteTlsConfig> tls = setup.login().tls();
         this.connection =
@@ -67,7 +71,7 @@ public final class HttpTarget implements SinkTarget {
     }
 
     private void loadCredentials() throws IOException {
-        requests = new HttpRequests(config, setup);
+        requests = new HttpRequests(config, setup, influx);
         excerpts = new ResponseExcerpts(config, setup.password(), setup.login().user());
     }
 
@@ -78,7 +82,12 @@ public final class HttpTarget implements SinkTarget {
 
     @Override
     public void probe(SinkMessage message) throws RecordRefused, IOException {
-        write(List.of(message));
+        write(List.of(message), Map.of());
+    }
+
+    @Override
+    public Screening screen(List<SinkMessage> messages) {
+        return Screening.locally(messages, each -> requests.of(List.of(each)));
     }
 
     @Override
@@ -87,8 +96,14 @@ public final class HttpTarget implements SinkTarget {
     }
 
     @Override
-    public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
+    public String write(List<SinkMessage> messages, Map<String, Long> offsets)
+            throws RecordRefused, IOException {
         ResponseReader.Response response = send(messages);
+        while (requests.isInflux()
+                && response.status() >= 400
+                && influx.avoidConflict(response.body())) {
+            response = send(messages);
+        }
         int status = response.status();
         String said = ("HTTP " + status + " " + excerpts.of(response.body())).strip();
         if (status / 100 == 2) {
@@ -107,7 +122,12 @@ public final class HttpTarget implements SinkTarget {
             case 401, 402, 405, 407, 421, 423, 425, 426, 429, 502, 503, 507, 511 ->
                     throw new IOException(reason);
             case 408, 504 -> throw timedOut(messages, reason);
-            case 400, 413, 414, 415, 422, 431 -> throw RecordRefused.likely(said, null);
+            case 400, 413, 414, 415, 422, 431 ->
+                    throw RecordRefused.partly(
+                            said,
+                            requests.isInflux()
+                                    ? influx.dropped(messages, response.body(), said)
+                                    : Screening.NONE);
             default ->
                     throw RecordRefused.unclear(
                             reason,

@@ -10,6 +10,7 @@ import io.carillon.config.sink.InfluxConfig;
 import io.carillon.config.sink.InfluxConfig.FieldType;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.Template;
+import io.carillon.record.StreamOrigin;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.Templates;
@@ -19,13 +20,18 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a message as one point of InfluxDB's line protocol. A value never becomes syntax. */
-record LineProtocol(InfluxConfig config, SinkMessage message) {
+/**
+ * Writes a message as one point of InfluxDB's line protocol. A value never becomes syntax.
+ *
+ * @param taken the fields that the database has with another type; these get their type as a suffix
+ */
+record LineProtocol(InfluxConfig config, SinkMessage message, Set<TypedField> taken) {
     private static final int NAME_LENGTH_MAX = 256;
     private static final int FIELDS_MAX = 1_000;
     private static final int NANOS_PER_MILLI = 1_000_000;
@@ -38,6 +44,30 @@ record LineProtocol(InfluxConfig config, SinkMessage message) {
     private static final Pattern UNWRITABLE = Pattern.compile("\\p{Cntrl}|\\\\([,= \"]|\\z)");
 
     private static final Pattern SURROGATE = Pattern.compile("\\p{Cs}");
+
+    /** A field as the database knows it. */
+    record TypedField(String measurement, String name, FieldType type) {}
+
+    /** Whether the point has that field. */
+    boolean has(TypedField field) throws RecordRefused {
+        JsonPrimitive value = fields().get(field.name());
+        return value != null
+                && !taken.contains(field)
+                && field.equals(
+                        new TypedField(
+                                text(config.measurement()),
+                                field.name(),
+                                typeOf(field.name(), value)));
+    }
+
+    private String storedName(String measurement, String name, FieldType type, Set<String> others) {
+        String stored = name;
+        while (taken.contains(new TypedField(measurement, stored, type))
+                || (!stored.equals(name) && others.contains(stored))) {
+            stored += "_" + Types.choice(FieldType.class).format(type);
+        }
+        return stored;
+    }
 
     String line() throws RecordRefused {
         String measurement = text(config.measurement());
@@ -52,8 +82,15 @@ record LineProtocol(InfluxConfig config, SinkMessage message) {
             }
         }
         StringJoiner fields = new StringJoiner(",");
-        for (Map.Entry<String, JsonPrimitive> field : fields().entrySet()) {
-            fields.add(escape(field.getKey()) + "=" + literal(field.getKey(), field.getValue()));
+        Map<String, JsonPrimitive> values = fields();
+        for (Map.Entry<String, JsonPrimitive> field : values.entrySet()) {
+            String name =
+                    storedName(
+                            measurement,
+                            field.getKey(),
+                            typeOf(field.getKey(), field.getValue()),
+                            values.keySet());
+            fields.add(escape(name) + "=" + literal(field.getKey(), field.getValue()));
         }
         if (fields.length() == 0) {
             throw refused("the message has no value for any field");
@@ -67,13 +104,24 @@ record LineProtocol(InfluxConfig config, SinkMessage message) {
 
     /**
      * A point replaces one of the same series and time. The digits below a millisecond come from
-     * the message's place in its queue, so only its own retry does that.
+     * the message's place in its stream or queue, so only its own retry or replay does that.
      */
     private long nanos() {
-        int queues = SinkConfig.PARALLEL_MAX;
+        int slots = SinkConfig.PARALLEL_MAX;
+        StreamOrigin origin = message.stamp().origin();
+        int slot = origin == null ? message.queueIndex() : origin.partition() % slots;
+        // Streams and partitions that share a slot start far apart in it.
+        long number =
+                origin == null
+                        ? message.queued().seq()
+                        : origin.stream()
+                                + origin.partition()
+                                        / slots
+                                        * (long) (NANOS_PER_MILLI / slots / slots)
+                                + origin.offset();
         return message.stamp().millis() * NANOS_PER_MILLI
-                + (message.queued().seq() % (NANOS_PER_MILLI / queues)) * queues
-                + message.queueIndex();
+                + (long) Math.floorMod(number, NANOS_PER_MILLI / slots) * slots
+                + slot;
     }
 
     private Map<String, JsonPrimitive> fields() throws RecordRefused {
@@ -161,12 +209,16 @@ record LineProtocol(InfluxConfig config, SinkMessage message) {
         }
     }
 
-    private String literal(String name, JsonPrimitive value) throws RecordRefused {
+    private FieldType typeOf(String name, JsonPrimitive value) {
         FieldType inferred =
                 value.isNumber()
                         ? FieldType.FLOAT
                         : value.isBoolean() ? FieldType.BOOLEAN : FieldType.STRING;
-        FieldType type = config.types().getOrDefault(name, inferred);
+        return config.types().getOrDefault(name, inferred);
+    }
+
+    private String literal(String name, JsonPrimitive value) throws RecordRefused {
+        FieldType type = typeOf(name, value);
         String text = value.getAsString();
         String literal =
                 switch (type) {

@@ -21,6 +21,16 @@ final class ResponseExcerpts {
     /** Masking shorter parts of a URL, such as "v1", would only garble the text. */
     private static final int SECRET_LENGTH_MIN = 5;
 
+    /** Parts of ordinary URLs that errors also use as words. */
+    private static final Pattern COMMON_WORD =
+            Pattern.compile(
+                    "(?i)(write|query|insert|import|ingest|batch|event|message|metric|point|record|device|sensor|telemetry|(web)?hook|service|influx|false)s?");
+
+    /** The names of parameters, and the values that select a database. */
+    private static final Pattern PUBLIC_QUERY =
+            Pattern.compile(
+                    "(?<=[?&])((db|rp|bucket|org|precision|consistency)=[^&]*|[a-z_]{1,16}=(?=[^&=]))");
+
     private final List<String> secrets;
 
     ResponseExcerpts(HttpConfig config, Optional<String> password, Optional<String> user) {
@@ -45,9 +55,16 @@ final class ResponseExcerpts {
                                 text ->
                                         Stream.concat(
                                                 Stream.of(text),
-                                                Pattern.compile("[/?&=;]").splitAsStream(text)))
+                                                Pattern.compile("[/?&=;]")
+                                                        .splitAsStream(
+                                                                PUBLIC_QUERY
+                                                                        .matcher(text)
+                                                                        .replaceAll(""))))
                         .flatMap(part -> Stream.of(part, decoded(part)))
-                        .filter(part -> part.length() >= SECRET_LENGTH_MIN);
+                        .filter(
+                                part ->
+                                        part.length() >= SECRET_LENGTH_MIN
+                                                && !COMMON_WORD.matcher(part).matches());
         secrets =
                 Stream.of(parts, headers, body, password.stream(), basic.stream())
                         .flatMap(Function.identity())

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.sink.api.Position;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * The compacted topic of positions: the key is a queue's id, the value {@code NEXT CHECKSUM} as
- * text. All of it is in partition 0.
+ * text. A named offset has the key {@code ID/NAME}. All of it is in partition 0.
  */
 record KafkaPositions(String topic, String queueId) {
     private static final Duration POLL = Duration.ofMillis(200);
@@ -39,6 +39,13 @@ record KafkaPositions(String topic, String queueId) {
                 queueId.getBytes(UTF_8),
                 (position.next() + " " + position.checksum()).getBytes(UTF_8));
     }
+
+    ProducerRecord<byte[], byte[]> record(String name, long offset) {
+        return new KafkaPositions(topic, queueId + "/" + name).record(new Position(offset, 0));
+    }
+
+    /** What the topic has for a queue. */
+    record Stored(Optional<Position> position, Map<String, Long> offsets) {}
 
     /** Asks first: who may not make topics may not even try. */
     void makeIfMissing(Admin admin) throws ExecutionException, InterruptedException {
@@ -63,12 +70,11 @@ record KafkaPositions(String topic, String queueId) {
      * The queue's position. It waits for transactions of other queues that are open, behind which a
      * committed one may be.
      */
-    Optional<Position> read(KafkaSettings settings) throws IOException {
+    Stored read(KafkaSettings settings) throws IOException {
         TopicPartition partition = new TopicPartition(topic, 0);
         long end = end(settings, partition);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.timeoutMillis());
-        byte[] key = queueId.getBytes(UTF_8);
-        byte[] newest = null;
+        Map<String, byte[]> newest = new HashMap<>();
         try (KafkaConsumer<byte[], byte[]> consumer = consumer(settings.consumer())) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
@@ -80,13 +86,25 @@ record KafkaPositions(String topic, String queueId) {
                                     + " could not be read to its end in time: a transaction of another sink is still open");
                 }
                 for (ConsumerRecord<byte[], byte[]> each : consumer.poll(POLL)) {
-                    newest = Arrays.equals(each.key(), key) ? each.value() : newest;
+                    String key = each.key() == null ? "" : new String(each.key(), UTF_8);
+                    if (key.equals(queueId) || key.startsWith(queueId + "/")) {
+                        newest.compute(key, (_, _) -> each.value());
+                    }
                 }
             }
         }
-        return Optional.ofNullable(newest)
-                .map(value -> new String(value, UTF_8).split(" ", 2))
-                .map(words -> new Position(Long.parseLong(words[0]), Long.parseLong(words[1])));
+        Optional<Position> position =
+                Optional.ofNullable(newest.remove(queueId)).map(KafkaPositions::parse);
+        Map<String, Long> offsets = new HashMap<>();
+        newest.forEach(
+                (key, value) ->
+                        offsets.put(key.substring(queueId.length() + 1), parse(value).next()));
+        return new Stored(position, offsets);
+    }
+
+    private static Position parse(byte[] value) {
+        String[] words = new String(value, UTF_8).split(" ", 2);
+        return new Position(Long.parseLong(words[0]), Long.parseLong(words[1]));
     }
 
     /** Behind all records, committed or not. */

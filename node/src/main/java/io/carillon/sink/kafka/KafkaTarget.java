@@ -4,6 +4,7 @@ import io.carillon.config.schema.Masking;
 import io.carillon.config.sink.KafkaConfig;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
@@ -13,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -57,7 +59,7 @@ public final class KafkaTarget implements SinkTarget {
     private final KafkaRecords records;
     private final MissingTopics missing;
     private final Producer<byte[], byte[]> producer;
-    private Optional<Position> position = Optional.empty();
+    private KafkaPositions.Stored stored = new KafkaPositions.Stored(Optional.empty(), Map.of());
 
     private KafkaTarget(KafkaConfig config, TargetSetup setup, KafkaSettings settings) {
         this.config = config;
@@ -92,12 +94,22 @@ public final class KafkaTarget implements SinkTarget {
             positions.makeIfMissing(admin);
         }
         producer.initTransactions();
-        position = positions.read(settings);
+        stored = positions.read(settings);
     }
 
     @Override
     public Optional<Position> position() {
-        return position;
+        return stored.position();
+    }
+
+    @Override
+    public Map<String, Long> offsets() {
+        return stored.offsets();
+    }
+
+    @Override
+    public Screening screen(List<SinkMessage> messages) {
+        return Screening.locally(messages, records::of);
     }
 
     @Override
@@ -106,18 +118,20 @@ public final class KafkaTarget implements SinkTarget {
     }
 
     @Override
-    public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
-        RecordMetadata last = transact(messages, true);
+    public String write(List<SinkMessage> messages, Map<String, Long> offsets)
+            throws RecordRefused, IOException {
+        RecordMetadata last = transact(messages, offsets, true);
         return "committed to %s, partition %d, offset %d"
                 .formatted(last.topic(), last.partition(), last.offset());
     }
 
     @Override
     public void probe(SinkMessage message) throws RecordRefused, IOException {
-        transact(List.of(message), false);
+        transact(List.of(message), Map.of(), false);
     }
 
-    private RecordMetadata transact(List<SinkMessage> messages, boolean commit)
+    private RecordMetadata transact(
+            List<SinkMessage> messages, Map<String, Long> offsets, boolean commit)
             throws RecordRefused, IOException {
         List<Future<RecordMetadata>> sent = new ArrayList<>(messages.size());
         try {
@@ -131,6 +145,9 @@ public final class KafkaTarget implements SinkTarget {
                 }
             }
             var _ = producer.send(positions.record(messages.getLast().position()));
+            for (Map.Entry<String, Long> each : offsets.entrySet()) {
+                var _ = producer.send(positions.record(each.getKey(), each.getValue()));
+            }
             if (commit) {
                 producer.commitTransaction();
                 return sent.getLast().get();

@@ -6,7 +6,10 @@ import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.Templates;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,18 +36,24 @@ final class BatchInsert {
                 """
             WITH carillon_moved AS (
               UPDATE %s SET next = ?, checksum = ?
-              WHERE queue = ? AND next = ? AND checksum = ? AND (%s) = ? RETURNING 1
-            ), carillon_added AS (
-              INSERT INTO %s (%s) %s
+              WHERE queue = ? AND next = ? AND checksum = ? AND (%s) = ? RETURNING queue, sink
+            ), carillon_offsets AS (
+                  INSERT INTO %1$s (queue, sink, next, checksum)
+                  SELECT moved.queue || '/' || named.name, moved.sink, named.next, 0
+                  FROM carillon_moved AS moved, unnest(?::text[], ?::bigint[]) AS named (name, next)
+                  ON CONFLICT (queue) DO UPDATE SET next = excluded.next
+                ), carillon_added AS (
+              %s
             )
             SELECT count(*) FROM carillon_moved
             """
                         .formatted(
                                 tables.positions(),
                                 TableLayout.FINGERPRINT,
-                                tables.messages(),
-                                String.join(", ", names()),
-                                source());
+                                insertFrom(
+                                        array -> "?::" + array.type(),
+                                        BatchInsert::escapeMarks,
+                                        "WHERE EXISTS (SELECT FROM carillon_moved)"));
     }
 
     String sql() {
@@ -60,26 +69,54 @@ final class BatchInsert {
     }
 
     /** Each column travels as an array, with a second one that marks where its default applies. */
-    private String source() {
-        StringJoiner arrays = new StringJoiner(", ");
-        StringJoiner aliases = new StringJoiner(", ");
+    record ColumnArray(String name, String type) {}
+
+    List<ColumnArray> arrays() {
+        List<ColumnArray> arrays = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            arrays.add(
+                    new ColumnArray(
+                            "value" + i, columns.get(i).type().isBinary() ? "bytea[]" : "text[]"));
+            if (columns.get(i).usesDefault()) {
+                arrays.add(new ColumnArray("absent" + i, "boolean[]"));
+            }
+        }
+        return arrays;
+    }
+
+    /** The INSERT of the messages alone, given an expression for each array. */
+    String insertFrom(
+            Function<ColumnArray, String> expression,
+            UnaryOperator<String> escapeDefault,
+            String guard) {
+        return "INSERT INTO %s (%s) %s"
+                .formatted(
+                        tables.messages(),
+                        String.join(", ", names()),
+                        source(
+                                arrays().stream().map(expression).collect(Collectors.joining(", ")),
+                                escapeDefault,
+                                guard));
+    }
+
+    private String source(String arrays, UnaryOperator<String> escapeDefault, String guard) {
+        String aliases = arrays().stream().map(ColumnArray::name).collect(Collectors.joining(", "));
         StringJoiner values = new StringJoiner(", ");
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
-            arrays.add(column.type().isBinary() ? "?::bytea[]" : "?::text[]");
-            aliases.add("value" + i);
+
             String cast = "::" + column.type().sql();
             String value = "batch.value" + i + cast;
             if (column.usesDefault()) {
-                arrays.add("?::boolean[]");
-                aliases.add("absent" + i);
+
                 value =
                         "CASE WHEN batch.absent%s THEN (%s)%s ELSE %s END"
-                                .formatted(i, escapeMarks(column.defaultSql()), cast, value);
+                                .formatted(
+                                        i, escapeDefault.apply(column.defaultSql()), cast, value);
             }
             values.add(value + " AS " + PostgresTables.quoted(column.name()));
         }
-        String guard = "WHERE EXISTS (SELECT FROM carillon_moved)";
+
         if (key.isEmpty()) {
             return "SELECT %s FROM unnest(%s) AS batch (%s) %s"
                     .formatted(values, arrays, aliases, guard);
@@ -107,7 +144,8 @@ final class BatchInsert {
                 .replaceAll(found -> found.group().equals("?") ? "??" : "$0");
     }
 
-    Object[] parameters(List<SinkMessage> messages, String queueId, Position from)
+    Object[] parameters(
+            List<SinkMessage> messages, String queueId, Position from, Map<String, Long> offsets)
             throws RecordRefused {
         Position to = messages.getLast().position();
         List<Object> parameters =
@@ -119,7 +157,16 @@ final class BatchInsert {
                                 from.next(),
                                 from.checksum(),
                                 tables.messages(),
-                                layout.fingerprint()));
+                                layout.fingerprint(),
+                                offsets.keySet().toArray(String[]::new),
+                                offsets.values().stream().mapToLong(Long::longValue).toArray()));
+        parameters.addAll(values(messages));
+        return parameters.toArray();
+    }
+
+    /** The contents of {@link #arrays}. */
+    List<Object> values(List<SinkMessage> messages) throws RecordRefused {
+        List<Object> parameters = new ArrayList<>();
         for (Column column : columns) {
             @Nullable Object[] values =
                     column.type().isBinary()
@@ -135,7 +182,7 @@ final class BatchInsert {
                 parameters.add(absent);
             }
         }
-        return parameters.toArray();
+        return parameters;
     }
 
     /** Decides between the default and NULL for a message without a value. */

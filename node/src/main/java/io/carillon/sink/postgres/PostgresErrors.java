@@ -17,7 +17,7 @@ import org.postgresql.util.ServerErrorMessage;
 /** Describes PostgreSQL's errors, and sorts them by what they suggest as the cause. */
 record PostgresErrors(PostgresConfig config, TargetSetup setup) {
     /** SQLSTATE classes: data, constraints, check options, limits and PL/pgSQL. */
-    private static final Pattern BLAMES_ROW = Pattern.compile("(2[1237]|44|54|P0)...");
+    static final Pattern BLAMES_ROW = Pattern.compile("(2[1237]|44|54|P0)...");
 
     /** Connections, transactions, logins, resources, locks and shutdowns. */
     private static final Pattern BLAMES_SERVER = Pattern.compile("(08|25|28|3[DF]|40|5[3578])...");

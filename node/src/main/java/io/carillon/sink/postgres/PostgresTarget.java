@@ -3,14 +3,20 @@ package io.carillon.sink.postgres;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +30,13 @@ public final class PostgresTarget implements SinkTarget {
     private final TargetSetup setup;
     private BatchInsert insert;
     private Position position;
+    private final Map<String, Long> offsets = new HashMap<>();
+
+    /**
+     * False while the server has refused no row since a screening. The next one then sends only a
+     * witness.
+     */
+    private boolean serverRefuses = true;
 
     private PostgresTarget(Transactions database, PostgresConfig config, TargetSetup setup)
             throws IOException {
@@ -38,6 +51,7 @@ public final class PostgresTarget implements SinkTarget {
             this.insert = new BatchInsert(tables, TableLayout.load(database, tables, setup));
             createIfMissing(tables.positions(), tables.createPositions());
             this.position = setup.probeOnly() ? new Position(0, 0) : readPosition();
+            readOffsets();
         } catch (SQLException e) {
             throw new IOException(errors.describe(e), e);
         }
@@ -72,6 +86,23 @@ public final class PostgresTarget implements SinkTarget {
         return new Position(Long.parseLong(row.get(0)), Long.parseLong(row.get(1)));
     }
 
+    private void readOffsets() throws SQLException {
+        String prefix = setup.queueId() + "/";
+        for (List<String> row :
+                database.commit(
+                        "SELECT queue, next FROM "
+                                + tables.positions()
+                                + " WHERE starts_with(queue, ?)",
+                        prefix)) {
+            offsets.put(row.get(0).substring(prefix.length()), Long.parseLong(row.get(1)));
+        }
+    }
+
+    @Override
+    public Map<String, Long> offsets() {
+        return offsets;
+    }
+
     @Override
     public Optional<Position> position() {
         return position.next() == 0 ? Optional.empty() : Optional.of(position);
@@ -83,23 +114,72 @@ public final class PostgresTarget implements SinkTarget {
     }
 
     @Override
-    public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
-        insert(messages, true);
+    public String write(List<SinkMessage> messages, Map<String, Long> next)
+            throws RecordRefused, IOException {
+        insert(messages, next, true);
         position = messages.getLast().position();
         return "INSERT " + messages.size() + " into " + tables.config().table();
     }
 
     @Override
     public void probe(SinkMessage message) throws RecordRefused, IOException {
-        insert(List.of(message), false);
+        insert(List.of(message), Map.of(), false);
+    }
+
+    @Override
+    public Screening screen(List<SinkMessage> messages) {
+        return screen(messages, serverRefuses, _ -> true);
+    }
+
+    @Override
+    public Screening screenWritten(List<SinkMessage> messages) throws IOException {
+        reloadLayout();
+        return screen(messages, true, row -> !row.isDuplicate());
+    }
+
+    private Screening screen(
+            List<SinkMessage> messages, boolean sendAll, Predicate<BatchScreen.Row> counts) {
+        Screening local = Screening.locally(messages, each -> insert.values(List.of(each)));
+        List<SinkMessage> others = local.others(messages);
+        boolean needsWitness =
+                local.refused().stream()
+                        .anyMatch(each -> each.blame() != RecordRefused.Blame.CERTAIN);
+        if (others.isEmpty() || !(sendAll || needsWitness)) {
+            return local;
+        }
+        Optional<List<BatchScreen.Row>> rows;
+        try {
+            rows =
+                    new BatchScreen(tables, insert)
+                            .run(
+                                    database,
+                                    sendAll ? others : List.of(others.getLast()),
+                                    setup.queueId(),
+                                    position);
+        } catch (SQLException | RecordRefused _) {
+            return local; // the next write meets the same error, and reports it
+        }
+        if (rows.isEmpty()) {
+            return local;
+        }
+        serverRefuses = !rows.get().isEmpty();
+        if (serverRefuses && !sendAll) {
+            return screen(messages, true, counts);
+        }
+        List<RecordRefused> refused = new ArrayList<>(local.refused());
+        rows.get().stream()
+                .filter(counts)
+                .forEach(row -> refused.add(RecordRefused.likely(row.reason(), row.message())));
+        refused.sort(Comparator.comparingLong(each -> each.requireCulprit().queued().seq()));
+        return new Screening(refused, Screening.Rest.ACCEPTED);
     }
 
     /** Tries again whenever a failure turns out to follow a change of the table. */
-    private void insert(List<SinkMessage> messages, boolean commit)
+    private void insert(List<SinkMessage> messages, Map<String, Long> next, boolean commit)
             throws RecordRefused, IOException {
         while (true) {
             try {
-                if (execute(messages, commit)) {
+                if (execute(messages, next, commit)) {
                     return;
                 }
                 if (!reloadLayout()) {
@@ -116,14 +196,15 @@ public final class PostgresTarget implements SinkTarget {
         }
     }
 
-    private boolean execute(List<SinkMessage> messages, boolean commit)
+    private boolean execute(List<SinkMessage> messages, Map<String, Long> next, boolean commit)
             throws RecordRefused, IOException {
-        Object[] parameters = insert.parameters(messages, setup.queueId(), position);
+        Object[] parameters = insert.parameters(messages, setup.queueId(), position, next);
         try {
             List<List<String>> moved =
                     commit ? database.commit(insert.sql(), parameters) : dryRun(parameters);
             return moved.getFirst().getFirst().equals("1");
         } catch (SQLException e) {
+            serverRefuses = true;
             throw errors.refusal(e, messages, insert.layout());
         }
     }

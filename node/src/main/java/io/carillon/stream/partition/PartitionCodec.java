@@ -98,7 +98,8 @@ public final class PartitionCodec {
                     out.putNumber(lag.messages())
                             .putNumber(lag.oldestMillis())
                             .putLong(Double.doubleToLongBits(lag.depth()))
-                            .putNumber(lag.storedBytes());
+                            .putNumber(lag.storedBytes())
+                            .putFlag(lag.estimated());
             case Offset(long value) -> out.putNumber(value);
             case Changes(long from, long to, Set<String> topics, boolean complete) -> {
                 out.putNumber(from).putNumber(to).putNumber(topics.size());
@@ -182,7 +183,8 @@ public final class PartitionCodec {
                                     in.getNumber(),
                                     in.getNumber(),
                                     Double.longBitsToDouble(in.getLong()),
-                                    in.getNumber()));
+                                    in.getNumber(),
+                                    in.atEnd() || in.getFlag()));
             case Seek _, Trim _, PartitionRequest.End _ -> new Offset(in.getNumber());
             case Poll _ ->
                     new Changes(

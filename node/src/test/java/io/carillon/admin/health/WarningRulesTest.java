@@ -50,6 +50,7 @@ final class WarningRulesTest {
                     AcknowledgementsSlow | acknowledgement_seconds_count=0+100 acknowledgement_seconds_bucket:le:1.0=0+98
                     DeliverySlow | delivery_seconds_count=0+100 delivery_seconds_bucket:le:1.0=0+98
                     CanarySlow | canary_seconds_count=0+10 canary_seconds_bucket:le:1.0=0+8
+                    PartitionGrowthStalled | partitions_pending:name:q=2
                     StreamReaderLagging | stream_reader_retention_percent:reader:r=76
                     SharedHandoverStuck | shared_handover_messages=1
                     SinkDown | sink_failing_queues:sink:s=1

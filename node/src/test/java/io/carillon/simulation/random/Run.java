@@ -14,6 +14,7 @@ import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Options;
+import io.carillon.simulation.random.consumer.Consumers;
 import io.carillon.simulation.random.fault.FaultInjector;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
@@ -24,6 +25,7 @@ import io.carillon.simulation.random.history.Violation;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.random.sink.SimSinks;
 import io.carillon.simulation.random.workload.Aging;
 import io.carillon.simulation.random.workload.Bridged;
 import io.carillon.simulation.random.workload.Churn;
@@ -56,6 +58,7 @@ import io.carillon.simulation.world.SimOperator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -87,12 +90,21 @@ final class Run {
     private @Nullable Baseline baseline;
 
     static Result of(Plan plan, boolean traced) {
+        // Between virtual threads, the turns of sinks need no switch by the operating system.
+        return plan.has(Feature.SINK) || plan.has(Feature.CONSUMERS)
+                ? CompletableFuture.supplyAsync(
+                                () -> simulate(plan, traced), Thread::startVirtualThread)
+                        .join()
+                : simulate(plan, traced);
+    }
+
+    private static Result simulate(Plan plan, boolean traced) {
         RunContext run = new RunContext(plan, traced);
         ErrorLog.watch(
                 run,
                 () -> {
-                    try {
-                        new Run(run).execute();
+                    try (SimSinks sinks = new SimSinks(run)) {
+                        new Run(run, sinks).execute();
                     } catch (RuntimeException | AssertionError | StackOverflowError e) {
                         run.findings.report(
                                 Check.ERROR, "the run ended at", run.now() + ErrorLog.describe(e));
@@ -110,7 +122,7 @@ final class Run {
                 run.trace.lines());
     }
 
-    private Run(RunContext run) {
+    private Run(RunContext run, SimSinks sinks) {
         this.run = run;
         plan = run.plan;
         clients = new Clients(run);
@@ -138,7 +150,10 @@ final class Run {
         if (JobFlow.fits(run.plan)) {
             add(Feature.JOB_FLOW, () -> new JobFlow(run, clients));
         }
-        add(Feature.SINK, () -> new Sink(run));
+        add(Feature.SINK, () -> new Sink(run, sinks));
+        if (Consumers.fits(plan)) {
+            add(Feature.CONSUMERS, () -> new Consumers(run, clients, sinks));
+        }
         add(Feature.BRIDGE, () -> new Bridged(run, clients));
         add(Feature.STREAM, () -> new Streams(run, clients));
         add(Feature.EDITED_QUEUE, () -> new EditedQueue(run, clients));
@@ -170,6 +185,7 @@ final class Run {
                         this::serveWithoutMinority,
                         this::recover,
                         this::checkHistory,
+                        () -> workloads.forEach(Workload::exercise),
                         this::cleanUp);
         for (Runnable phase : phases) {
             if (!run.findings.hasFailed()) {

@@ -11,6 +11,7 @@ import io.carillon.shard.api.ReaderLag;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.simulation.Testbed;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -198,5 +199,23 @@ final class StreamGapTest {
         assertTrue(lag.retentionPercent() > 75 && lag.ageMillis() < 60_000, lag::toString);
         reader.connect(0).expect(0, 777);
         bench.await(() -> StreamMetrics.worstReaders(metrics).get(reader.id).messages() == 0);
+    }
+
+    /** With so many topics, the index is of no use. */
+    @Test
+    void aRareMatchFarAheadCountsAsLag() {
+        bench.delete();
+        bench.declare(Map.of("partitions", 1));
+        bench.payloadBytes = 4;
+        reader.subscribe("$stream/s/d/+/alarm", null);
+        reader.disconnect();
+        IntStream.range(0, 600).forEach(device -> bench.publish("d/" + device));
+        IntStream.range(0, 20).forEach(_ -> bench.publish(1_000));
+        bench.publish("d/7/alarm");
+        bench.run(10_000);
+        ReaderLag lag =
+                StreamMetrics.worstReaders(bench.nodes.node(0).shards().metrics()).get(reader.id);
+        assertEquals(1, lag.messages());
+        assertTrue(lag.estimated());
     }
 }

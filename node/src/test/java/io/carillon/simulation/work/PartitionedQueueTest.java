@@ -1,6 +1,7 @@
 package io.carillon.simulation.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,9 +15,12 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.node.telemetry.GrowthMetrics;
 import io.carillon.simulation.matrix.Wire;
 import io.carillon.topic.Partitions;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +187,52 @@ class PartitionedQueueTest {
         bench.run(1_000);
 
         assertEquals(21, worker.open.size());
+    }
+
+    @Test
+    void anUnfinishedJobWhoseKeyMovesDelaysOnlyThatKey() {
+        int moved =
+                IntStream.range(1, 20)
+                        .filter(key -> Partitions.indexOf(("q/" + key).hashCode(), 1, 4) > 0)
+                        .findFirst()
+                        .orElseThrow();
+        bench.strategy = Strategy.STICKY_TOPIC;
+        bench.start(false);
+        bench.offer("q/" + moved, 4, Message.NEVER);
+        SimWorker worker = bench.worker().taking(SimWorker.FOREVER);
+        bench.run(100);
+        bench.partitions = 4;
+        bench.declare();
+        bench.run(8_000);
+        bench.publish(20, 20, 4);
+        bench.run(1_000);
+
+        assertEquals(20, worker.open.size());
+        assertFalse(worker.numbers().contains(moved));
+        assertEquals(
+                Map.of("$queue/q", 3),
+                GrowthMetrics.pending(bench.nodes.node(0).shards().features()));
+
+        worker.taking(0);
+        bench.awaitFinished(21);
+        bench.run(2_000);
+        assertEquals(
+                Map.of("$queue/q", 0),
+                GrowthMetrics.pending(bench.nodes.node(0).shards().features()));
+    }
+
+    @Test
+    void oneTopicOfOnePublisherUsesAllPartitions() {
+        bench.partitions = 4;
+        bench.start(false);
+        bench.publish(200);
+        bench.run(1_100);
+
+        assertEquals(
+                4,
+                bench.nodes.node(0).shards().metrics().workQueuePartitions.values().stream()
+                        .filter(each -> each.messages() > 25)
+                        .count());
     }
 
     @Test

@@ -149,6 +149,11 @@ public final class SimDisk {
         quarantined = true;
     }
 
+    /** As carillonctl backup restore leaves it. */
+    public void markAsBackup() {
+        volume.backup = true;
+    }
+
     public boolean hasQuarantine() {
         return quarantined;
     }

@@ -20,6 +20,7 @@ final class SimVolume implements DataVolume, RequestStore {
     private final Map<String, String> files = new HashMap<>();
     private final Set<NodeId> gone = new TreeSet<>();
     private boolean leaving;
+    boolean backup;
 
     SimVolume(SimDisk disk) {
         this.disk = disk;
@@ -57,11 +58,13 @@ final class SimVolume implements DataVolume, RequestStore {
 
     @Override
     public boolean isBackup() {
-        return false;
+        return backup;
     }
 
     @Override
-    public void adoptBackup() {}
+    public void adoptBackup() {
+        backup = false;
+    }
 
     @Override
     public String read(String file) throws IOException {

@@ -15,6 +15,7 @@ import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.SinkMessage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,7 +72,7 @@ final class LineProtocolFuzzTest {
                             Map.of(),
                             Map.of("n", InfluxConfig.FieldType.INTEGER));
             try {
-                String line = new LineProtocol(config, message).line();
+                String line = new LineProtocol(config, message, Set.of()).line();
                 assertTrue(POINT.matcher(line).matches(), line);
             } catch (RecordRefused e) {
                 assertEquals(message, e.culprit());

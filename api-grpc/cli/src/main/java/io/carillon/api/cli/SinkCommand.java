@@ -123,7 +123,8 @@ final class SinkCommand extends ConnectorCommand {
                         sink.getDeadLetterMessages()
                                 + " messages, "
                                 + Texts.bytes(sink.getDeadLetterBytes()))
-                .add("lost by the target", sink.getLost())
+                .add("lost by the target", sink.getLost() - sink.getMissed())
+                .add("missed in its stream", sink.getMissed())
                 .add("dropped when full", sink.getDropped())
                 .add("rejected when full", sink.getRefused());
     }
@@ -204,7 +205,12 @@ final class SinkCommand extends ConnectorCommand {
                             paramLabel = "NUMBER",
                             description =
                                     "Queue of a parallel sink (default: the failing queue with the oldest message).")
-                    @Nullable Integer queue) {
+                    @Nullable Integer queue,
+            @Option(
+                            names = "--rejected",
+                            description =
+                                    "Instead of a count: skip all messages that the target rejects, until it accepts one.")
+                    boolean rejected) {
         if (count < 1) {
             throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--count must be at least 1");
         }
@@ -213,11 +219,20 @@ final class SinkCommand extends ConnectorCommand {
                                 SkipSinkMessagesRequest.newBuilder()
                                         .setName(name)
                                         .setCount(count)
+                                        .setRejected(rejected)
                                         .setQueue(
                                                 queue == null
                                                         ? ""
                                                         : InternalSessions.sinkQueue(name, queue))
                                         .build());
+        if (rejected && done.getPending()) {
+            ctl.out()
+                    .done(
+                            done,
+                            "Rejected messages become dead letters until the target accepts one; see carillonctl sink dead-letters list "
+                                    + name);
+            return;
+        }
         ctl.out()
                 .done(
                         done,

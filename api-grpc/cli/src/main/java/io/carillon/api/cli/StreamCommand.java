@@ -86,7 +86,9 @@ final class StreamCommand extends DefinitionCommand {
                                             table.row(
                                                     each.getReader(),
                                                     each.getFilter(),
-                                                    each.getLagMessages(),
+                                                    each.getEstimated()
+                                                            ? "~" + each.getLagMessages()
+                                                            : each.getLagMessages(),
                                                     Texts.duration(each.getLag()),
                                                     each.getRetentionPercent() + "%"));
                     ctl.out().show(found, table);

@@ -46,6 +46,13 @@ public enum Check {
     ABANDONED_CONNECT,
     /** A lost worker or a postponed key does not hold up other jobs. */
     JOB_FLOW,
+    /** Each message is once in a sink's target or, if that rejects it, among the dead letters. */
+    SINK_EXACTLY_ONCE,
+    /** Seeks and erasures cover what a consumer has read ahead, and a replay keeps the IDs. */
+    CONSUMER_POSITION,
+    CONSUMER_STATUS,
+    /** A restore neither repeats nor skips a message of a sink, and hides none from a reader. */
+    RESTORE,
     /**
      * A stream's reader is notified of each message that retention took from it, and of no other.
      */

@@ -36,6 +36,10 @@ public enum Feature {
     PARTITIONS(50, 2),
     BRIDGE(20, 1),
     STREAM(30, 3),
+    /**
+     * Consumers of a stream with seeks, erasures, rejecting targets, and a backup that is restored.
+     */
+    CONSUMERS(15, 5),
     DELAYED(25, 2),
     PRESENCE(20, 2),
     EVICTION(35, 2),

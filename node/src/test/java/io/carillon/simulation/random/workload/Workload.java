@@ -19,6 +19,9 @@ public interface Workload {
     /** Judges the history. It is repeated while messages may still be on their way. */
     default void check(Findings findings) {}
 
+    /** Runs and judges operations that would invalidate the history, such as a restore. */
+    default void exercise() {}
+
     /** Deletes what it has stored, other than sessions. */
     default void cleanUp() {}
 

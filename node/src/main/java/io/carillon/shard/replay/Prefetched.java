@@ -1,0 +1,67 @@
+package io.carillon.shard.replay;
+
+import io.carillon.mqtt.packet.DeliveryProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.StreamFilter;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Stamp;
+import io.carillon.record.StreamOrigin;
+import io.carillon.session.DurableSession;
+import io.carillon.topic.TopicSets;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes the messages that a session has read ahead from one stream. */
+public record Prefetched(DurableSession session, String stream) {
+    /** The session's filters of that stream. */
+    public List<String> filters() {
+        return session.streams().keySet().stream()
+                .filter(each -> parse(each).stream().equals(stream))
+                .toList();
+    }
+
+    /** Selects what any of those filters has read. */
+    public Predicate<Message> all() {
+        return filters().stream().map(this::readBy).reduce(_ -> false, Predicate::or);
+    }
+
+    /** Selects what that filter has read, or one that it replaced. */
+    public Predicate<Message> readBy(String filter) {
+        if (session.subscriptions().size() == 1) {
+            return Prefetched::isReplay;
+        }
+        long key = Objects.requireNonNull(session.streams().get(filter)).stream();
+        String pattern = parse(filter).pattern();
+        return message -> {
+            StreamOrigin origin = originOf(message);
+            return (origin == null ? isReplay(message) && !isLive(message) : origin.stream() == key)
+                    && (pattern.equals("#")
+                            || TopicSets.matches(
+                                    pattern, StreamFilter.original(message.topic()).name()));
+        };
+    }
+
+    /** Null for a live message, in a client's queue, and below feature level 5. */
+    public static @Nullable StreamOrigin originOf(Message queued) {
+        Stamp stamp = Stamp.of(queued);
+        return stamp == null ? null : stamp.origin();
+    }
+
+    private static boolean isReplay(Message message) {
+        return message.properties().find(DeliveryProperties.TIME) != null;
+    }
+
+    private boolean isLive(Message message) {
+        return session.subscriptions().keySet().stream()
+                .anyMatch(
+                        each ->
+                                !session.streams().containsKey(each)
+                                        && TopicSets.matches(each, message.topic().name()));
+    }
+
+    private static StreamFilter parse(String filter) {
+        return Objects.requireNonNull(StreamFilter.of(TopicFilter.of(filter)));
+    }
+}
