@@ -27,17 +27,9 @@ record Archive(Release release, int nodes) {
         return ALL.resolve(release.commit());
     }
 
-    /** False if the release has only the archive of one node. */
-    static boolean isComplete(Release release) {
-        return release != Release.FIFTH;
-    }
-
     /** Those of a release. */
     static List<Archive> of(Release release) {
-        return SIZES.stream()
-                .filter(nodes -> nodes == 1 || isComplete(release))
-                .map(nodes -> new Archive(release, nodes))
-                .toList();
+        return SIZES.stream().map(nodes -> new Archive(release, nodes)).toList();
     }
 
     /** The data directories of all releases, in a new folder. */
@@ -49,9 +41,7 @@ record Archive(Release release, int nodes) {
                     dataDirs.addAll(unpacked.dataDirs());
                 }
             }
-            if (isComplete(release)) {
-                dataDirs.add(ChangeOfVoters.unpack(release, parent));
-            }
+            dataDirs.add(ChangeOfVoters.unpack(release, parent));
             if (BorrowedQueue.existsFor(release)) {
                 dataDirs.add(BorrowedQueue.unpack(release, parent));
             }

@@ -38,7 +38,7 @@ final class BorrowedQueue {
     private BorrowedQueue() {}
 
     static boolean existsFor(Release release) {
-        return release.compareTo(Release.FOURTH) >= 0 && Archive.isComplete(release);
+        return release.compareTo(Release.FOURTH) >= 0;
     }
 
     private static Path file(Release release) {

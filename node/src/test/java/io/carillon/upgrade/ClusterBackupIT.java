@@ -60,7 +60,7 @@ final class ClusterBackupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"THIRD, 5", "FOURTH, 16", "FOURTH, 5"})
+    @CsvSource({"THIRD, 5", "FOURTH, 16", "FIFTH, 5"})
     void aReleasesBackupRestoresWholeAtItsFeatureLevel(Release release, int shards)
             throws IOException {
         Archive archive = new Archive(release, 3);

@@ -108,7 +108,7 @@ final class FinalizeIT {
     @Test
     @Tag("cluster")
     void aClusterOfTheLastReleaseKeepsItsState() throws IOException {
-        upgradeCluster(Release.FOURTH);
+        upgradeCluster(Release.latest());
     }
 
     @ParameterizedTest

@@ -178,7 +178,7 @@ public final class StoredRows implements AutoCloseable {
             case "retained" -> Rows.decodeRetained(value);
             case "retained-totals" -> Rows.decodeTotals(value);
             case "node" -> text(key, 0).startsWith("ban/") ? Ban.parse(value) : value;
-            case "cluster" -> BootstrapCodec.decode(value);
+            case "cluster" -> text(key, 0).equals("charter") ? BootstrapCodec.decode(value) : value;
             // No records, or none that others see.
             case "retained-expiries", "log", "raft" -> value;
             default -> throw new AssertionError("say here how rows of " + space + " are read");

@@ -89,9 +89,6 @@ final class StoredRowsTest {
     @Test
     void changeOfVotersIsUnderstood() throws IOException {
         for (Release release : Release.values()) {
-            if (!Archive.isComplete(release)) {
-                continue;
-            }
             Path dataDir = ChangeOfVoters.unpack(release, folder);
             Set<String> found = new TreeSet<>();
             try (StoredRows rows = new StoredRows(dataDir)) {
