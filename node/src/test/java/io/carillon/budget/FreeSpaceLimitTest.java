@@ -138,6 +138,18 @@ class FreeSpaceLimitTest {
     }
 
     @Test
+    void aShortLivedBackupCostsACappedBorrowerNothing() {
+        leave(5_000);
+        pass(1_000, 10);
+        long before = lost;
+        pinned = borrowed;
+        pass(60, 10);
+        pinned = 0;
+        pass(600, 0);
+        assertEquals(before, lost);
+    }
+
+    @Test
     void deletingOneOfTwoBackupsDeletesNoMessage() {
         leave(5_000);
         pinned = borrowed;
