@@ -44,11 +44,12 @@ final class Fallbacks {
     static void fill(Values values, String hostName, MemoryBudget memory) {
         values.putIfAbsent(new Setting(NodeKeys.NAME.path(), nameOf(hostName), Origin.DEFAULT));
         Set<String> given = values.names("listeners");
+        boolean defaults = given.stream().noneMatch(name -> defines(values, name));
         // Whoever only moves a standard listener to another address need not repeat its type.
-        if (given.isEmpty() || given.contains("tcp")) {
+        if (defaults || given.contains("tcp")) {
             listener(values, "tcp", "mqtt", "127.0.0.1:1883");
         }
-        if (given.isEmpty() || given.contains("websocket")) {
+        if (defaults || given.contains("websocket")) {
             listener(values, "websocket", "ws", "127.0.0.1:8083");
         }
         if (checksClients(values)) {
@@ -114,6 +115,14 @@ final class Fallbacks {
                                                 TlsKeys.CLIENT_AUTH,
                                                 TlsKeys.CLIENT_AUTH.path(name)))
                         .anyMatch(asks -> asks.isPresent() && asks.get() != ClientAuth.NONE);
+    }
+
+    /** The log and the manual suggest these two keys; setting one must not remove a listener. */
+    private static boolean defines(Values values, String listener) {
+        return ListenerKeys.SECTION.keys().stream()
+                .filter(key -> !key.equals(ListenerKeys.DISCONNECT_ON_REJECTION))
+                .filter(key -> !key.equals(ListenerKeys.PACE_BY_ACKNOWLEDGEMENTS))
+                .anyMatch(key -> values.isGiven(key.path(listener)));
     }
 
     private static void listener(Values values, String name, String type, String bind) {

@@ -279,6 +279,14 @@ final class DefaultsTest {
     }
 
     @Test
+    void stayOpenWhenOnlyASuggestedListenerKeyIsSet() throws ConfigException {
+        for (String key : List.of("disconnectOnRejection", "paceByAcknowledgements")) {
+            CarillonConfig config = Configs.read("listeners:\n  tcp:\n    " + key + ": true\n");
+            assertEquals(List.of("tcp", "websocket"), List.copyOf(config.listeners().keySet()));
+        }
+    }
+
+    @Test
     void giveNoWarning() throws ConfigException {
         assertEquals(List.of(), Configs.read("").warnings());
     }
