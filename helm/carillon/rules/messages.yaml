@@ -261,14 +261,14 @@ groups:
 
       - alert: CarillonBridgeDown
         expr: |-
-          max by (job, bridge) (carillon_bridge_connected) == 0
+          (max by (job, bridge) (carillon_bridge_connected) == 0 or max by (job, bridge) (carillon_bridge_retrying) == 1)
           and on (job, bridge) increase(carillon_bridge_failures_total[30m]) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "Bridge {{ $labels.bridge }} is down"
-          description: "It has been unable to connect to the remote broker for five minutes."
+          description: "It has been unable to connect to the remote broker, or to get past a rejected message, for five minutes."
           panel: Failures / Bridges connected
           runbook: "`carillonctl bridge list` reports the error. Check the remote broker and the credentials."
 

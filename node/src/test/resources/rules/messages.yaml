@@ -117,6 +117,24 @@ tests:
           - {labels: 'ALERTS{alertname="CarillonSinkHasDeadLetters", alertstate="firing", job="c", sink="neglected", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="refusing", severity="warning"}', value: 1}
 
+  - name: a bridge that stays connected between the retries of a rejected message
+    interval: 1m
+    input_series:
+      - series: carillon_bridge_connected{job="c", node="a", bridge="b"}
+        values: 1x20
+      - series: carillon_bridge_retrying{job="c", node="a", bridge="b"}
+        values: 1x10 0x9
+      - series: carillon_bridge_failures_total{job="c", node="a", bridge="b"}
+        values: 0+1x20
+    promql_expr_test:
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonBridgeDown", alertstate="firing", job="c", bridge="b", severity="warning"}', value: 1}
+      - eval_time: 18m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+
   - name: a stalled work queue, one that drains an old backlog, and one with dead letters
     interval: 1m
     input_series:

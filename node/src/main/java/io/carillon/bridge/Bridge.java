@@ -267,7 +267,7 @@ final class Bridge implements Link.User {
                     if (connectAttempt != null && current == attempt) {
                         Link opened = new Link(setup, connectAttempt, out, in, history, this);
                         link = opened;
-                        opened.open();
+                        opened.open(delay.takeQuietMillis());
                     } else if (connectAttempt != null) {
                         connectAttempt.release();
                     } else if (current == attempt) {

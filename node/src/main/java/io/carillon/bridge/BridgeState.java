@@ -44,6 +44,12 @@ public record BridgeState(
         return last.get().connected();
     }
 
+    /** Whether it is connected, but waits to send a failed message again. */
+    public boolean isRetrying() {
+        Status now = last.get();
+        return now.connected() && !now.problem().isEmpty();
+    }
+
     void elsewhere() {
         last.set(Status.ELSEWHERE);
     }

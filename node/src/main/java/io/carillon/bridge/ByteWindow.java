@@ -132,7 +132,7 @@ final class ByteWindow {
 
     /** Whether more awaited bytes have arrived. A hung broker's TCP takes later ones too. */
     boolean pollProgress(long undeliveredBytes) {
-        long before = Math.max(delivered, confirmed);
+        long before = delivered; // TLS overhead can put it below the confirmed position
         delivered = Math.min(written - undeliveredBytes, confirmed + awaitedBytes());
         return delivered > before;
     }

@@ -69,6 +69,7 @@ final class Link implements MqttClient.User {
     private boolean remoteAsked;
     private boolean remoteAnswered;
     private long askedMillis;
+    private long quietMillis;
     private boolean up;
     private boolean closed;
 
@@ -89,8 +90,9 @@ final class Link implements MqttClient.User {
         remote.window().startAt(history.windowBytes);
     }
 
-    /** Begins to connect. Once. */
-    void open() {
+    /** Begins to connect. Outgoing messages then wait for the given time. Call it once. */
+    void open(long waitMillis) {
+        quietMillis = waitMillis;
         later(1_000L * OPEN_SECONDS_MAX, () -> checkOpen(1));
         RemoteEnd.open(setup, attempt, remote, cause -> lost(remote, cause));
     }
@@ -216,6 +218,10 @@ final class Link implements MqttClient.User {
                         : serverKeepAlive,
                 history.stalls,
                 setup.network()::undeliveredBytes);
+        if (quietMillis > 0) {
+            here.pause();
+            later(quietMillis, () -> quietMillis = 0);
+        }
         user.up(attempt.remote().toString());
         remote.resume();
     }
@@ -295,7 +301,7 @@ final class Link implements MqttClient.User {
 
     @Override
     public void turnEnded(MqttClient client) {
-        if (up && local != null && out.drain()) {
+        if (up && quietMillis == 0 && local != null && out.drain()) {
             local.resume();
         }
         remote.flush();

@@ -308,7 +308,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         long slowest = (long) (window.awaitedBytes() / ByteWindow.SLOWEST_BYTES_PER_MILLI / 1_000);
         if (silentSeconds >= limit + slowest) {
             timeOut("keep-alive timeout");
-        } else if (stalledSeconds >= Math.max(limit, stalls.seconds())) {
+        } else if (stalledSeconds >= Math.max(limit, stalls.seconds(window.awaitedBytes()))) {
             stalls.timedOut(window.awaitedBytes(), stalledSeconds);
             timeOut("keep-alive timeout: a transfer made no progress for " + stalledSeconds + " s");
         } else if (nowMillis() - pingMillis >= 1_000L * keepAliveSeconds) {

@@ -15,12 +15,20 @@ final class ReconnectDelay {
     private static final long POLL_MILLIS = 1_000;
     private static final long FRUITLESS_MILLIS = 4_000;
 
+    /** A flapping link rarely has more brief connections in a row. */
+    private static final int BRIEF_BY_CHANCE = 6;
+
     private final RandomGenerator random;
     private final BackOff errors;
     private final BackOff unreachable;
 
     /** Connections that closed at once; each has cost a handshake. */
     private final BackOff fruitless;
+
+    /** Consecutive connections that ended as early as a takeover would end them. */
+    private int briefInRow;
+
+    private long quietMillis;
 
     ReconnectDelay(long millisMax, boolean isConfigured, RandomGenerator random) {
         this.random = random;
@@ -30,20 +38,40 @@ final class ReconnectDelay {
     }
 
     long afterAttempt(Loss loss) {
+        briefInRow = 0;
         return (loss == Loss.NETWORK ? unreachable : errors).next();
     }
 
     long afterConnection(Loss loss, long upMillis, long roundTripMillis, boolean forwarded) {
         // Of two bridges with one client ID, one returns at once and the other backs off.
-        boolean brief = upMillis < TAKEOVER_MILLIS + 4 * roundTripMillis;
-        if (loss == Loss.ERROR ? upMillis <= STEADY_MILLIS : brief && loss == Loss.CLOSED_IDLE) {
+        long takeoverMillis = TAKEOVER_MILLIS + 4 * roundTripMillis;
+        boolean brief = upMillis < takeoverMillis;
+        briefInRow = brief ? briefInRow + 1 : 0;
+        boolean again = briefInRow > BRIEF_BY_CHANCE && forwarded && loss == Loss.NETWORK;
+        quietMillis = again ? takeoverMillis : 0;
+        if (loss == Loss.ERROR
+                ? upMillis <= STEADY_MILLIS
+                : again || (brief && loss == Loss.CLOSED_IDLE)) {
             return errors.next();
         }
         if (upMillis < USEFUL_MILLIS && !forwarded) {
             return fruitless.next();
         }
         reset();
+        if (briefInRow > 1) {
+            return takeoverMillis + JITTER_MILLIS; // or the two would keep swapping roles
+        }
         return loss == Loss.ERROR || brief ? errors.next() : random.nextLong(JITTER_MILLIS);
+    }
+
+    /**
+     * How long the next connection sends no messages. A link that breaks only under load survives
+     * that, which ends the backoff. A connection whose client ID is taken over does not.
+     */
+    long takeQuietMillis() {
+        long millis = quietMillis;
+        quietMillis = 0;
+        return millis;
     }
 
     void reset() {

@@ -8,8 +8,9 @@ final class StallAllowance {
     private long timedOutBytes = Long.MAX_VALUE;
     private long seconds;
 
-    long seconds() {
-        return seconds;
+    /** A much smaller transfer gets its part, because it could never confirm the allowance. */
+    long seconds(long bytes) {
+        return bytes >= timedOutBytes / 2 ? seconds : 2 * seconds * bytes / timedOutBytes;
     }
 
     void timedOut(long bytes, long stalledSeconds) {

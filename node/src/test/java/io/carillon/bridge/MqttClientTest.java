@@ -79,6 +79,21 @@ final class MqttClientTest {
         assertEquals(60, secondsUntilLost(sending(100_000)));
     }
 
+    @Test
+    void aLostLargeMessageDoesNotExtendTheTimeoutOfSmallOnes() throws MalformedPacket {
+        assertEquals(10, secondsUntilLost(sending(900_000)));
+        assertEquals(10, secondsUntilLost(sending(20_000)));
+    }
+
+    @Test
+    void tlsOverheadDoesNotHideProgress() throws MalformedPacket {
+        End end = sending(900_000);
+        for (undeliveredBytes = 925_000; undeliveredBytes > 900_000; undeliveredBytes -= 1_000) {
+            end.pass(Duration.ofSeconds(1));
+        }
+        assertEquals(List.of(), end.events);
+    }
+
     private End sending(int bytes) throws MalformedPacket {
         End end = new End(MqttVersion.V5, 100, QoS.EXACTLY_ONCE);
         end.client.keepAlive(

@@ -45,11 +45,12 @@ final class IntegrationWarnings {
                         "CarillonBridgeDown",
                         metric("carillon_bridge_connected", "bridge")
                                 .below(1)
+                                .plus(metric("carillon_bridge_retrying", "bridge").above(0))
                                 .and(
                                         metric("carillon_bridge_failures_total", "bridge")
                                                 .increase(ofMinutes(5))
                                                 .above(0)),
-                        "Bridge {subject} is disconnected.",
+                        "Bridge {subject} is disconnected, or stuck on a rejected message.",
                         "Check the remote broker; carillonctl bridge list shows the error."),
                 warning(
                         "CarillonBridgeMissesMessages",

@@ -25,6 +25,11 @@ public final class BridgeMetrics {
                         "1 while the bridge is connected on this node",
                         bridge -> bridge.isConnected() ? 1 : 0)
                 .with(
+                        GAUGE,
+                        "bridge.retrying",
+                        "1 while the bridge is connected, but retries a rejected message",
+                        bridge -> bridge.isRetrying() ? 1 : 0)
+                .with(
                         COUNTER,
                         "bridge.failures",
                         "Lost connections and failed connection attempts",

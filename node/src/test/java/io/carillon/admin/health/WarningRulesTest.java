@@ -59,6 +59,7 @@ final class WarningRulesTest {
                     SinkMissesMessages | sink_dropped_total:sink:s=0+1 queue_overflow_total=0 dropped_total:cause:queue-full=0+1
                     SinkHasDeadLetters | sink_dead_letter_queue_messages:sink:s=1
                     BridgeDown | bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0+1
+                    BridgeDown | bridge_retrying:bridge:b=1 bridge_connected:bridge:b=1 bridge_failures_total:bridge:b=0+1
                     BridgeMissesMessages | bridge_refused_total:bridge:b=0+1
                     WorkQueueFull | work_queue_rejected_total=0+1
                     WorkQueueStalled | work_queue_oldest_age_seconds:queue:q=601 work_queue_acknowledged_total:queue:q=5

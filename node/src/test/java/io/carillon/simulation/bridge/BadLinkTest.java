@@ -133,8 +133,10 @@ final class BadLinkTest {
         sites.publish("up/2/3/4/5/6/7/8/9", 1, 1, 10);
         sites.world.pass(300_000);
         assertTrue(sites.link.connections() < 25);
+        sites.await(5, sites.bridge()::isRetrying);
         sites.awaitAt(sites.device, 3, sites.publish("down/a", 1, 1, 10));
         sites.awaitAt(sites.backend, 5, sites.publish("up/a", 1, 1, 10));
+        sites.await(30, () -> sites.deadLetters() == 1 && !sites.bridge().isRetrying());
     }
 
     @Test
@@ -209,8 +211,14 @@ final class BadLinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 20", "3.1.1, 20", "3.1.1, 1000"})
-    void twoBridgesWithOneClientIdBackOff(String protocol, int latency) {
+    @CsvSource({
+        "5, 20, 20",
+        "3.1.1, 20, 20",
+        "3.1.1, 1000, 20",
+        "3.1.1, 20, 30000",
+        "3.1.1, 150, 30000"
+    })
+    void twoBridgesWithOneClientIdBackOff(String protocol, int latency, int bytes) {
         sites.link.shape(latency, 0);
         sites.edge.set("bridges.twin.remotes", "127.0.0.1:1883");
         sites.edge.set("bridges.twin.clientId", "edge");
@@ -218,11 +226,22 @@ final class BadLinkTest {
         sites.edge.set("bridges.twin.protocol", protocol);
         sites.startBrokers(protocol);
         for (int second = 0; second < 300; second++) {
-            sites.publish("up/a", 1, 1, 20);
+            sites.publish("up/a", 1, 1, bytes);
             sites.world.pass(1_000);
         }
-        assertTrue(sites.link.connections() < 45, () -> sites.link.connections() + " connections");
+        // A busy bridge first rules out a flapping link.
+        assertTrue(
+                sites.link.connections() < (bytes > 1_000 ? 60 : 45),
+                () -> sites.link.connections() + " connections");
         assertEquals(0, sites.deadLetters());
+    }
+
+    @Test
+    void aFastLinkThatBreaksOnlyUnderLoadDoesNotBackOff() {
+        sites.link.shape(20, 1_000_000);
+        sites.start("3.1.1");
+        sites.link.quota(100_000);
+        sites.awaitAt(sites.backend, 60, sites.publish("up/a", 1, 300, 5_000));
     }
 
     @ParameterizedTest
