@@ -91,6 +91,12 @@ record SubscriberCheck(
                                                 .failover()
                                                 .afterCalm(queuedAt, Deadlines.DELIVERY_MILLIS)),
                         Excuse.POSTPONED)
+
+                // Each new leader restarts the timer of delayed messages.
+                .unless(
+                        !message.isImmediate()
+                                && !run.health.wereAllShardsSteady(message.sentAt, deadline),
+                        Excuse.LEADER_CHANGE)
                 .unless(mayBeFull(message), Excuse.FULL_QUEUE)
                 .require(
                         session.inbox.arrivalOf(message) <= deadline,

@@ -13,6 +13,7 @@ import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
 
 /** P7: a will is published on time if its connection broke, and otherwise not at all. */
 public record WillCheck(RunContext run, Findings findings, Client observer, Client client) {
@@ -42,11 +43,11 @@ public record WillCheck(RunContext run, Findings findings, Client observer, Clie
             return endedBy;
         }
         long deadline = run.health.failover().afterCalm(endedBy + delay, SWEEP_MILLIS);
-        return run.health
-                .failover()
-                .afterCalm(
-                        deadline - SWEEP_MILLIS + 2 * run.health.clockError(deadline),
-                        SWEEP_MILLIS);
+        return Timeline.afterCalm(
+                deadline - SWEEP_MILLIS + 2 * run.health.clockError(deadline),
+                SWEEP_MILLIS,
+                run.health.failover(),
+                run.health.shardOf(client.id));
     }
 
     private void checkAbandoned(Connection attempt, long arrivedAt) {

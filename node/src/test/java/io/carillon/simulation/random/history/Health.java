@@ -97,6 +97,13 @@ public final class Health {
         }
     }
 
+    /** Adding partitions while a node is down pauses their publishers for about five seconds. */
+    public void growthBegins() {
+        if (!episodes.isEmpty()) {
+            failover.disturb(run.now(), run.now() + AFTERMATH_MILLIS);
+        }
+    }
+
     /** Records the slot that has just ended. */
     public void sample(boolean clusterIsHealthy, Predicate<SimNode> works) {
         long now = run.now();

@@ -39,6 +39,7 @@ record Growth(RunContext run, String consumer, int base) {
             }
             if (!next.equals(before)) {
                 run.trace.add(consumer, "grows to", next);
+                run.health.growthBegins();
                 new SimOperator(node)
                         .commit(
                                 MetadataWrite.put(PartitionLayouts.TABLE, consumer, next.encode())

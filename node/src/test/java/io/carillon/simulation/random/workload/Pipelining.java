@@ -94,6 +94,7 @@ public final class Pipelining implements Workload {
 
     @Override
     public void check(Findings findings) {
+        long connectTimeout = run.settings.has("mqtt.connectTimeout") ? 3_000 : 10_000;
         readings.forEach(
                 (reading, connection) -> {
                     long until =
@@ -104,10 +105,7 @@ public final class Pipelining implements Workload {
                                             .failed(connection.node)
                                             .isCalm(reading.sentAt, until),
                                     Excuse.NODE_FAULT)
-                            .unless(
-                                    run.settings.has("mqtt.connectTimeout")
-                                            && until > reading.sentAt + 2_500,
-                                    Excuse.POSTPONED)
+                            .unless(until > reading.sentAt + connectTimeout, Excuse.POSTPONED)
                             .unless(
                                     !reading.qos.acknowledged()
                                             && (!run.health

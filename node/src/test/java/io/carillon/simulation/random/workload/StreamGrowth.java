@@ -35,6 +35,7 @@ record StreamGrowth(RunContext run) {
             int count = layout.partitions() + 1 + run.world.upTo(layout.partitions() + 1);
             if (count <= PARTITIONS_MAX) {
                 run.trace.add("stream " + stream.name(), "grows from", layout, "to", count);
+                run.health.growthBegins();
                 new SimOperator(node).commit(catalog.layouts().grow(stream.id(), count));
             }
         }
