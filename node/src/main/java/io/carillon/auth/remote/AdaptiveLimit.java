@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AdaptiveLimit {
     private static final int INITIAL = 4;
+    private static final int HANGING_MAX = 16;
 
     /** A service that sheds load thus rejects about one call in twelve. */
     private static final double RECOVERY_PER_RESPONSE = 1.0 / 12;
@@ -23,6 +24,10 @@ final class AdaptiveLimit {
     private final double queueingShare;
     private final Deque<Long> responseTimes = new ArrayDeque<>();
     private double ceiling;
+    private int timeoutsSinceAnswer;
+
+    /** Extra slots for requests that hang although the service is fast. */
+    private int hanging;
 
     // The lowest latency of the previous and the current period, and of the current one alone.
     private long baseLatency;
@@ -43,12 +48,18 @@ final class AdaptiveLimit {
         periodStart = now;
     }
 
+    private long window() {
+        return baseLatency + (long) ((timeoutNanos - baseLatency) * queueingShare);
+    }
+
     int get(long now) {
-        long window = baseLatency + (long) ((timeoutNanos - baseLatency) * queueingShare);
+        long window = window();
         while (!responseTimes.isEmpty() && now - responseTimes.getFirst() > window) {
             responseTimes.removeFirst();
         }
-        return Math.min((int) ceiling, Math.max(INITIAL, responseTimes.size() + 1));
+        return Math.min(
+                max,
+                hanging + Math.min((int) ceiling, Math.max(INITIAL, responseTimes.size() + 1)));
     }
 
     void answered(long now, long latencyNanos) {
@@ -57,17 +68,30 @@ final class AdaptiveLimit {
         }
         responseTimes.addLast(now);
         ceiling = Math.min(max, ceiling + RECOVERY_PER_RESPONSE);
+        // An overloaded service would still be working on the calls that timed out.
+        if (latencyNanos < timeoutNanos / 10) {
+            hanging = Math.min(HANGING_MAX, hanging + timeoutsSinceAnswer);
+        } else if (latencyNanos > window()) {
+            hanging /= 2;
+        }
+        timeoutsSinceAnswer = 0;
         observe(now, latencyNanos);
     }
 
     /** Retires the slot of a call that was rejected or timed out. */
-    void overloaded(long now, int stillRunning) {
+    void overloaded(long now, int stillRunning, boolean timedOut) {
+        if (timedOut) {
+            timeoutsSinceAnswer = Math.min(INITIAL, timeoutsSinceAnswer + 1);
+        } else {
+            hanging /= 2;
+        }
         ceiling = Math.max(1, Math.min(ceiling - 1, stillRunning));
         observe(now, 0); // the lowest latency may have included queueing
     }
 
     private void observe(long now, long latencyNanos) {
         if (now - periodStart > LATENCY_MEMORY_NANOS) {
+            hanging /= 2;
             periodStart = now;
             baseLatency = recentLatency;
             recentLatency = timeoutNanos;

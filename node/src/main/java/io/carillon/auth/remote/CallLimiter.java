@@ -116,7 +116,7 @@ public final class CallLimiter {
                 limit.answered(now, now - startNanos);
             } else if (!waiting.isEmpty()
                     && (failure == CallFailure.BUSY || failure == CallFailure.TIMEOUT)) {
-                limit.overloaded(now, running);
+                limit.overloaded(now, running, failure == CallFailure.TIMEOUT);
             }
         }
         dispatch();

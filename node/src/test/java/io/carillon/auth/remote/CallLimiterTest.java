@@ -82,11 +82,7 @@ final class CallLimiterTest {
         for (long i = 0; i < devices; i++) {
             in(random.nextLong(2_000), this::connect);
         }
-        while (!events.isEmpty() && now < seconds * 3_000L) {
-            Event next = events.remove();
-            now = next.time();
-            next.task().run();
-        }
+        runUntil(seconds * 3_000L);
         String result =
                 "%d of %d devices after %d ms and %d calls"
                         .formatted(loggedIn, devices, lastLogin, calls);
@@ -150,5 +146,50 @@ final class CallLimiterTest {
         now = 7_000;
         limiter.dispatch();
         assertEquals(List.of("a", "b", "c", "d late"), ran);
+    }
+
+    @Test
+    void clientsWhoseRequestsAlwaysHangDoNotOccupyEverySlot() {
+        CallLimiter limiter = CallLimiter.forLogins(256, TIMEOUT, () -> now * 1_000_000);
+        for (int i = 0; i < 8; i++) {
+            hangRepeatedly(limiter);
+        }
+        for (int second = 0; second < 120; second++) {
+            in(
+                    second * 1_000L,
+                    () ->
+                            limiter.submit(
+                                    permit ->
+                                            in(
+                                                    20,
+                                                    () -> {
+                                                        loggedIn++;
+                                                        permit.release(null);
+                                                    }),
+                                    () -> {}));
+        }
+        runUntil(130_000);
+        assertTrue(loggedIn >= 115, loggedIn + " of 120");
+    }
+
+    private void hangRepeatedly(CallLimiter limiter) {
+        Runnable retry = () -> in(random.nextLong(1_000), () -> hangRepeatedly(limiter));
+        limiter.submit(
+                permit ->
+                        in(
+                                TIMEOUT,
+                                () -> {
+                                    permit.release(CallFailure.TIMEOUT);
+                                    retry.run();
+                                }),
+                retry);
+    }
+
+    private void runUntil(long end) {
+        while (!events.isEmpty() && now < end) {
+            Event next = events.remove();
+            now = next.time();
+            next.task().run();
+        }
     }
 }

@@ -55,6 +55,16 @@ auth_opt_pg_aclquery %1$s
                         .formatted(value));
         try {
             assertNotNull(EmqxImport.read(emqx, Set.of()));
+            Path variables =
+                    Files.writeString(
+                            folder.resolve("emqx.env"),
+                            "EMQX_AUTHORIZATION__SOURCES__1__BODY__T=" + value);
+            Path compose =
+                    Files.writeString(
+                            folder.resolve("compose.yaml"),
+                            "services:\n  emqx:\n    environment:\n      EMQX_AUTHENTICATION: "
+                                    + value);
+            assertNotNull(EmqxImport.read(emqx, List.of(variables, compose), Set.of()));
         } catch (Problem e) {
             assertFalse(e.getMessage().isBlank());
         }
