@@ -20,6 +20,7 @@ final class FaultRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Cluster cluster;
+    private final CompletableFuture<Boolean> allStarted = new CompletableFuture<>();
     private volatile boolean over;
 
     FaultRun(Cluster cluster) {
@@ -30,9 +31,11 @@ final class FaultRun {
         Map<Scenario, CompletableFuture<Result>> running = new LinkedHashMap<>();
         try {
             scenarios.forEach(scenario -> running.put(scenario, start(scenario)));
+            allStarted.complete(true);
             injectFaults();
         } finally {
             over = true;
+            allStarted.complete(false);
         }
         Map<Scenario, Result> results = new LinkedHashMap<>();
         running.forEach((scenario, result) -> results.put(scenario, result.join()));
@@ -47,6 +50,7 @@ final class FaultRun {
                     @Override
                     public void scenarioStarted() {
                         started.complete(scenario);
+                        allStarted.join();
                     }
 
                     @Override

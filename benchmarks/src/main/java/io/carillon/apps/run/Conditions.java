@@ -19,7 +19,7 @@ public record Conditions(
         @Nullable Faults faults) {
     /** Faults that are injected while a scenario runs. */
     public interface Faults {
-        /** The scenario's long-lived clients are connected, so faults may begin. */
+        /** The scenario's long-lived clients are connected. Returns when the faults begin. */
         void scenarioStarted();
 
         boolean areOver();
