@@ -72,8 +72,7 @@ class ApplicationOrderTest {
         if (disconnects) {
             sensor.send(new Disconnect(ReasonCode.SUCCESS, null));
         }
-        sensor.socket.close();
-        bed.step(300);
+        sensor.socket.close(); bed.step(20);
 
         assertEquals(List.of("21", "22"), backend.received);
     }

@@ -201,8 +201,8 @@ class SlowLinkTest {
     void aTrickleIsNoProgress() {
         start(Map.of());
         ScriptedDevice hopeless = device(true, 60).subscribe();
-        hopeless.socket.shape(1, 20_000);
-        backend.publish(QoS.AT_LEAST_ONCE, 5_000, 2_600);
+        hopeless.socket.shape(1, 100_000);
+        backend.publish(QoS.AT_LEAST_ONCE, 5_000, 2_700);
         world.pass(3_000);
         ScriptedDevice collector = device(true, 60).subscribe("meters");
         collector.acknowledges = false;

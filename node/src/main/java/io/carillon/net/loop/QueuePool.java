@@ -22,7 +22,7 @@ public final class QueuePool {
     private static final int ROUND_PART = 64;
 
     /** Progress is shrinking by this part, so that a trickle does not count. */
-    private static final int PROGRESS_PART = 64;
+    private static final int PROGRESS_PART = 8;
 
     final AtomicLong bytes = new AtomicLong();
     private final Set<Borrower> borrowers = new LinkedHashSet<>();
