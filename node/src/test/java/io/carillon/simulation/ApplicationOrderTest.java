@@ -72,7 +72,8 @@ class ApplicationOrderTest {
         if (disconnects) {
             sensor.send(new Disconnect(ReasonCode.SUCCESS, null));
         }
-        sensor.socket.close(); bed.step(20);
+        sensor.socket.close();
+        bed.step(20);
 
         assertEquals(List.of("21", "22"), backend.received);
     }

@@ -107,10 +107,19 @@ public final class Run {
 
     /** Four subscribers: a clean and a persistent session on each library. */
     public List<Client> observers(String filter, int qos) {
+        return observers(filter, qos, Library::of);
+    }
+
+    /** The same on Paho alone. HiveMQ's client queues QoS 0 separately, and so reorders it. */
+    public List<Client> mixedQosObservers(String filter, int qos) {
+        return observers(filter, qos, _ -> Library.PAHO);
+    }
+
+    private List<Client> observers(String filter, int qos, IntFunction<Library> library) {
         return connect(
                 4,
                 i ->
-                        client(Library.of(i), (i < 2 ? "clean" : "persistent") + i)
+                        client(library.apply(i), (i < 2 ? "clean" : "persistent") + i)
                                 .persistentIf(i >= 2)
                                 .subscribing(filter, qos));
     }

@@ -87,7 +87,7 @@ final class HomeAutomation {
     }
 
     private static void configFirst(Run run) {
-        List<Client> hubs = run.observers("#", 1);
+        List<Client> hubs = run.mixedQosObservers("#", 1);
         Client bridge = run.connect(run.client(HIVEMQ, "bridge"));
         run.repeatBestEffort(
                 round -> {

@@ -86,7 +86,7 @@ final class OnlineStatus {
     }
 
     private static void crash(Run run) {
-        List<Client> dashboards = run.observers("tele/+/LWT", 1);
+        List<Client> dashboards = run.mixedQosObservers("tele/+/LWT", 1);
         run.repeatBestEffort(
                 round -> {
                     Client device =
@@ -103,7 +103,7 @@ final class OnlineStatus {
     }
 
     private static void takeover(Run run) {
-        List<Client> dashboards = run.observers("tele/+/LWT", 1);
+        List<Client> dashboards = run.mixedQosObservers("tele/+/LWT", 1);
         run.repeatBestEffort(
                 round -> {
                     run.connect(

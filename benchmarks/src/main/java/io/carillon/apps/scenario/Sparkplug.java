@@ -105,7 +105,7 @@ final class Sparkplug {
     }
 
     private static void death(Run run) {
-        List<Client> hosts = run.observers(GROUP + "#", 1);
+        List<Client> hosts = run.mixedQosObservers(GROUP + "#", 1);
         run.repeatBestEffort(
                 round -> {
                     Client edge =

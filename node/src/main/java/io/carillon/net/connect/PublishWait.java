@@ -65,7 +65,7 @@ final class PublishWait {
                 && !leaving
                 && (connection.isClientGone() || connection.hasPendingDisconnect())) {
             leaving = true;
-connection.gate().open(ReadGate.Reason.ORDERING);
+            connection.gate().open(ReadGate.Reason.ORDERING);
         }
     }
 

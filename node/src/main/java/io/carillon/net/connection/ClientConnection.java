@@ -580,10 +580,11 @@ public final class ClientConnection implements Watcher.Party {
         if (gate.isOpen() || (input.isEmpty() && putBack == null) || !stage.outlivesClient()) {
             closeSilently(cause);
         } else {
-            gone = cause; tellMemory();
-if (gate.isShutFor(ReadGate.Reason.ORDERING)) {
-turnEnded(); // before its next connection takes over
-}
+            gone = cause;
+            tellMemory();
+            if (gate.isShutFor(ReadGate.Reason.ORDERING)) {
+                turnEnded(); // before its next connection takes over
+            }
         }
     }
 
