@@ -50,8 +50,20 @@ final class RosterKeeper {
         return (roster.complete() ? roster : roster.including(founders)).members();
     }
 
+    /**
+     * When many nodes join at once, a peer may report them before this node sees them. That must
+     * not cost the quorum while all replicas are reachable, so such a roster waits until the peer
+     * sends it again.
+     */
     void merge(Roster other) {
-        adopt(roster.merge(other));
+        Roster merged = roster.merge(other);
+        boolean intact =
+                members.hasMajority()
+                        && leaders.isEachLed()
+                        && leaders.holders().stream().allMatch(node -> members.find(node) != null);
+        if (!intact || 2 * members.present().size() > merged.members().size()) {
+            adopt(merged);
+        }
     }
 
     /** A running node counts, even if it was removed. */
