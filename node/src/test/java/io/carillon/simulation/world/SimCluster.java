@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,14 @@ public final class SimCluster {
                                 Comparator.nullsFirst(Comparator.<Epoch>naturalOrder())))
                 .map(SimNode::number)
                 .orElse(-1);
+    }
+
+    /** Empty for a standalone node, and without a leader. */
+    public Optional<Epoch> epochOf(int shard) {
+        int leader = leaderOf(shard);
+        return leader < 0 || nodes.get(leader).raft() == null
+                ? Optional.empty()
+                : Optional.of(nodes.get(leader).peer().led.get(shard));
     }
 
     /**

@@ -114,7 +114,7 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                         .filter(each -> each.answeredAt == NEVER)
                         .mapToLong(each -> each.sentAt)
                         .min()
-                        .orElse(end);
+                        .orElse(connection.wasAccepted() ? end : connection.openedAt);
         // The client's or the broker's configured timeout may be shorter than a failover.
         boolean timedOut = connection.end == End.TIMEOUT || end - waitedFrom > 2_500;
         long from =

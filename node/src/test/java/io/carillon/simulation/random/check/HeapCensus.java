@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.check;
 
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.topic.LiveMatch;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -32,6 +33,7 @@ final class HeapCensus {
     static List<Found> instancesOf(Set<String> classNames, Object root) {
         List<Found> found = new ArrayList<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        seen.add(ShardFeatures.NONE); // leads to the shards of other tests in this JVM
         Deque<Found> pending = new ArrayDeque<>(List.of(new Found(root, "", null)));
         while (!pending.isEmpty()) {
             Found next = pending.remove();

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -55,7 +54,7 @@ public final class Health {
     private final Map<SimNode, Timeline> lossy = new IdentityHashMap<>();
     private final Map<SimNode, Timeline> failed = new IdentityHashMap<>();
     private final Map<Integer, Timeline> unsteady = new HashMap<>();
-    private final Map<Integer, Integer> leaders = new HashMap<>();
+    private final Map<Integer, List<?>> leaders = new HashMap<>();
     private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
@@ -146,7 +145,9 @@ public final class Health {
     private void sampleLeaders() {
         for (int shard = 0; shard < run.plan.shards(); shard++) {
             int leader = run.cluster.leaderOf(shard);
-            if (!Objects.equals(leaders.put(shard, leader), leader)
+            // A new replica set restarts the leadership, even on the same node.
+            List<?> leadership = List.of(leader, run.cluster.epochOf(shard));
+            if (!leadership.equals(leaders.put(shard, leadership))
                     || leader < 0
                     || !lossy(run.cluster.nodes().get(leader)).isCalm(run.now(), run.now())) {
                 shard(shard).disturb(run.now() - 2 * SLOT_MILLIS, run.now() + SLOT_MILLIS);
