@@ -58,9 +58,13 @@ final class WatchedIT {
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
     private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
-    /** Features that these nodes don't use; AlertDrillsIT covers their alerts and panels. */
+    /**
+     * Features that these nodes don't use; AlertDrillsIT or the rule tests cover their alerts and
+     * panels.
+     */
     private static final Pattern UNUSED =
-            Pattern.compile("carillon_(certificate|crl|api_token|identity_provider|bridge)_");
+            Pattern.compile(
+                    "carillon_(certificate|crl|api_token|identity_provider|bridge|partitions)_");
 
     /** With an idle sink, work queue and stream, so that their series exist. */
     @RegisterExtension
