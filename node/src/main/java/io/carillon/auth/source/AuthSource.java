@@ -81,7 +81,7 @@ public final class AuthSource {
                         SourceRules::weight,
                         clock,
                         background);
-        failing = new FailingTopics(this, clock);
+        failing = new FailingTopics(this, cacheEntries, clock);
     }
 
     /** How long a connection may keep a permission without a recheck. */

@@ -1,18 +1,13 @@
 package io.carillon.auth.source;
 
-import io.carillon.auth.Operation;
 import io.carillon.auth.SourceRules;
 import io.carillon.auth.remote.AnswerCache;
 import io.carillon.auth.remote.CallFailure;
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Denies a topic that a working source fails on, so that the client's other packets can proceed. A
@@ -25,54 +20,34 @@ final class FailingTopics {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int SUSPECTS_MAX = 10_000;
-    private static final Operation PROBE =
-            new Operation.Publish(Topic.of("carillon/probe/0/0/0/0/0/0"), QoS.AT_MOST_ONCE, false);
 
     private record Suspect(long since, boolean confirmed) {}
-
-    private record Control(String key, RequestValues request) {}
 
     private final AuthSource source;
     private final DecisionClock clock;
     private final AnswerCache<Suspect> suspects;
+    private final ControlRequests controls;
 
-    /**
-     * The last two allowed requests. A denial proves less, because it may not need the service's
-     * database.
-     */
-    private volatile List<Control> controls = List.of();
-
-    FailingTopics(AuthSource source, DecisionClock clock) {
+    FailingTopics(AuthSource source, int cacheEntries, DecisionClock clock) {
         this.source = source;
         this.clock = clock;
+        controls = new ControlRequests(cacheEntries, clock);
         suspects = new AnswerCache<>(TimeUnit.MINUTES.toNanos(10), SUSPECTS_MAX, clock::elapsed);
     }
 
     void answered(String key, RequestValues request, boolean allowed) {
         suspects.remove(key);
         if (allowed) {
-            controls =
-                    Stream.concat(
-                                    Stream.of(new Control(key, request)),
-                                    controlOtherThan(key).stream())
-                            .toList();
+            controls.allowed(key, request);
         }
-    }
-
-    private Optional<Control> controlOtherThan(String key) {
-        return controls.stream().filter(each -> !each.key().equals(key)).findFirst();
     }
 
     /** The answer of a retry, or a denial. Fails if this may be an outage. */
     CompletableFuture<Dated<SourceRules>> isolate(
             String key, RequestValues request, Throwable error) {
         Optional<RequestValues> control =
-                controls.isEmpty()
-                        ? Optional.of(
-                                new RequestValues(
-                                        request.login(), request.attributes(), PROBE, false))
-                        : controlOtherThan(key).map(Control::request);
-        if (control.isEmpty() || isOutage(error)) {
+                isOutage(error) ? Optional.empty() : controls.afterFailure(key, request);
+        if (control.isEmpty()) {
             return CompletableFuture.failedFuture(error);
         }
         Suspect suspect =
@@ -106,9 +81,7 @@ final class FailingTopics {
         long now = clock.now();
         boolean confirmed = now - suspect.since() >= PATIENCE_NANOS;
         suspects.keep(key, new Suspect(suspect.since(), confirmed));
-        if (confirmed
-                || (request.operation() instanceof Operation.Publish publish
-                        && !publish.qos().acknowledged())) {
+        if (confirmed || ControlRequests.isAtMostOnce(request)) {
             return CompletableFuture.completedFuture(
                     new Dated<>(
                             SourceRules.always(

@@ -154,6 +154,39 @@ final class DecisionLifetimeTest {
     }
 
     @Test
+    void anOutageForOnlySomeClientsLosesNoMessages() {
+        AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader writer = bench.subscribe("bob", true, "b");
+        bench.subscribe("cid", true, "c");
+        service.failsOn = request -> !request.get("username").equals("cid");
+        bench.run(70_000);
+        assertTrue(receives(reader));
+        reader.got.clear();
+        writer.publish(7, "a/7");
+        bench.run(10_000);
+        assertEquals(List.of(), writer.acknowledged);
+        service.failsOn = _ -> false;
+        bench.run(7_000);
+        assertEquals(List.of(7), reader.got);
+    }
+
+    @Test
+    void anAccountThatTheSourceKeepsFailingOnLosesItsSubscriptions() {
+        AccessBench.Reader ann = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader bob = bench.subscribe("bob", true, "a/#");
+        bench.subscribe("cid", true, "c");
+        service.failsOn = request -> !request.get("username").equals("cid");
+        invalidate("ann");
+        bench.run(10_000);
+        assertFalse(receives(ann));
+        assertTrue(receives(bob));
+        for (int minute = 0; minute < 7; minute++) {
+            bench.run(60_000);
+        }
+        assertFalse(receives(bob));
+    }
+
+    @Test
     void aFailingTopicIsDeniedOnlyWhileTheSourceAnswersForOthers() {
         AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
         AccessBench.Reader writer = bench.subscribe("bob", true, "b");
