@@ -1,5 +1,6 @@
 # Carillon's configuration: every key, commented out, with its default or a marked example.
 #
+# Most deployments need only the keys in docs/configuration.md.
 # To change a key, uncomment it, set its value and start the broker with:
 #   bin/carillon --config conf/carillon.yaml
 # Each key is also a command-line option and an environment variable:
@@ -116,8 +117,8 @@ listeners:
 
 # Authentication.
 auth:
-  # Accept clients without credentials: true, false, or loopback (from this host only). Defaults to false once an authentication method is configured
-  #allowAnonymous: loopback
+  # Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured
+  #allowAnonymous: auto
   # Client IDs that a user may use: any, user (the user name), or user-prefix (the user name, optionally followed by a separator such as - and a suffix)
   #clientId: any
   # Replace each client ID with the user name; anonymous clients are rejected
@@ -185,8 +186,8 @@ auth:
     #groupsClaim: realm_access.roles # example
     # Separator of several names in one string: space, comma or none; by default, only scopes are split
     #groupsSeparator: space # example
-    # The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none
-    #absentGroups: unknown
+    # The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none. auto is unknown, with a warning
+    #absentGroups: auto
     # Claim that lists the topics a client may publish to; a token without it cannot publish
     #publishClaim: mqtt.publish # example
     # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
@@ -286,7 +287,7 @@ issuers:
     # Like auth.jwt.groupsSeparator
     #groupsSeparator: space # example
     # Like auth.jwt.absentGroups
-    #absentGroups: unknown
+    #absentGroups: auto
     # Like auth.jwt.publishClaim
     #publishClaim: mqtt.publish # example
     # Like auth.jwt.subscribeClaim
@@ -450,8 +451,8 @@ mqtt:
     #loopDelay: 5s
     # Overload protection: threshold for heap usage after garbage collection, in percent
     #heapPercent: 90
-  # Time limit from opening a connection to an accepted CONNECT, including the TLS handshake
-  #connectTimeout: 10s
+  # Time limit from opening a connection to an accepted CONNECT, including the TLS handshake. auto is 10s, extended for slow links
+  #connectTimeout: auto
   # Maximum size of a CONNECT or AUTH packet before authentication, including the last will
   #maxConnectSize: 64KiB
   # Maximum keep-alive, also applied to clients that request none; off for no limit
@@ -474,10 +475,10 @@ mqtt:
   #validatePayloadFormat: false
   # Maximum in-flight QoS 1 and 2 messages from a client (the broker's Receive Maximum)
   #receiveMax: 256
-  # In-flight QoS 1 and 2 messages to a client; unless this is set, a client that sends a Receive Maximum gets that many
-  #maxInflight: 64
-  # How far the in-flight window grows for a client that acknowledges quickly or in batches, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
-  #maxInflightFast: 1024
+  # Maximum in-flight QoS 1 and 2 messages to a client. auto is the client's Receive Maximum, or else starts at 64 and grows
+  #maxInflight: auto
+  # How far the in-flight window grows for a client that acknowledges quickly or in batches. auto is mqtt.maxInflight if that is a number, or else 1024 or the client's Receive Maximum
+  #maxInflightFast: auto
   # Maximum topic aliases that a client may use
   #topicAliasMax: 32
   # Maximum topic aliases that the broker uses toward a client that allows them
@@ -506,26 +507,26 @@ mqtt:
   # Maximum subscriptions per client
   #maxSubscriptionsPerClient: 10000
   sessions:
-    # Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. Defaults to at most half of the heap
-    #maxBytes: 8GiB
+    # Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. auto is half of the heap, at most 8GiB
+    #maxBytes: auto
     # Approximate size limit for the durable sessions of one user
     #maxBytesPerUser: off
     # Offline sessions kept in the heap, over all shards; older ones are evicted to disk
     #offlineInMemory: 8192
   outbound:
-    # Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped; the default is lower on small machines
-    #maxBytes: 1MiB
+    # Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped. auto is 1MiB, or less on small machines
+    #maxBytes: auto
     # How long a client with a full outbound buffer may read nothing before it is disconnected
     #slowReaderTimeout: 5m
   queue:
-    # Maximum messages in a client's queue. Unless a limit or the policy is set, a persistent session borrows more from storage.queueBudget
-    #maxMessages: 100000
-    # Maximum bytes in a client's queue
-    #maxBytes: 64MiB
+    # Maximum messages in a client's queue. auto is 100000; a persistent session borrows more from storage.queueBudget while maxBytes and policy are auto too
+    #maxMessages: auto
+    # Maximum bytes in a client's queue. auto is 64MiB, and borrows like maxMessages
+    #maxBytes: auto
     # Disk space for wills, due delayed messages and presence events that wait behind a full work queue or sink, and for each holding queue of a shared subscription
     #reserveBytes: 1GiB
-    # Overflow policy for a full queue: reject-new (drop the new message) or drop-oldest
-    #policy: reject-new
+    # What a full queue drops: reject-new (the new message) or drop-oldest. With auto, a persistent session at a fixed limit drops the new message, and a clean session is disconnected
+    #policy: auto
     # Also queue QoS 0 messages for offline clients
     #qos0WhileOffline: false
   retained:
@@ -575,12 +576,12 @@ mqttsn:
 storage:
   # When to fsync writes: always (before each acknowledgement), at an interval such as 100ms, or os (left to the operating system)
   #fsync: always
-  # Off-heap cache for blocks read from disk; the default is lower on small machines
-  #blockCache: 64MiB
-  # Off-heap memory for writes not yet flushed to table files; the default is lower on small machines
-  #writeBuffers: 64MiB
-  # Minimum free disk space; below it, messages that must be stored are rejected. The default is at most 1/16 of the volume
-  #diskFreeMin: 256MiB
+  # Off-heap cache for blocks read from disk. auto is 64MiB, or less on small machines
+  #blockCache: auto
+  # Off-heap memory for writes not yet flushed to table files. auto is 64MiB, or less on small machines
+  #writeBuffers: auto
+  # Minimum free disk space; below it, messages that must be stored are rejected. auto is 256MiB, at most 1/16 of the volume
+  #diskFreeMin: auto
   # Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume. In a cluster, the smallest configured size decides
   #queueBudget: auto
   # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
@@ -598,8 +599,8 @@ cluster:
   #name: carillon
   # Number of nodes in the cluster. Once they have joined, the quorum follows the nodes that are added or removed
   #size: 3
-  # Number of shards (partitions) of durable state; fixed when the data directory is created. If it is not set, a node uses the number of its data directory, or of the cluster that it joins
-  #shards: 16
+  # Number of shards (partitions) of durable state; fixed when the data directory is created. auto is the number of the data directory or cluster, or else cluster.initialShards or 16
+  #shards: auto
   # Number of shards of a new or restored cluster, unless cluster.shards is set. Existing clusters ignore it
   #initialShards: 64 # example
   # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none
@@ -608,8 +609,8 @@ cluster:
   #lanes: 4 # example
   # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers
   #founders: node-1, node-2, node-3 # example
-  # This node's failure domain, such as an availability zone or rack; replicas are spread across zones
-  #zone: eu-central-1a # example
+  # This node's failure domain, such as the availability zone eu-central-1a or a rack; replicas are spread across zones. auto is the environment variable POD_ZONE, if it is set
+  #zone: auto
   # Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas. Alias: cluster.rebuildBytesPerSecond
   #fillBytesPerSecond: 32MiB
   # Interval between consistency checks of a shard's replicas
@@ -782,15 +783,15 @@ bridges:
     #cleanStart: false
     # Keep-alive interval for detecting a dead connection
     #keepAlive: 1m
-    # Maximum in-flight QoS 1 and 2 messages in each direction. Unless set, a QoS 2 bridge sends 20 to a broker without a Receive Maximum
-    #maxInflight: 500
+    # Maximum in-flight QoS 1 and 2 messages in each direction. auto is 500, but a QoS 2 bridge sends 20 to a broker without a Receive Maximum
+    #maxInflight: auto
     #queue:
-      # Maximum messages queued on disk for the remote broker. Unless a limit or mqtt.queue.policy is set, it borrows more from storage.queueBudget
-      #maxMessages: 1000000
-      # Maximum bytes queued for the remote broker
-      #maxBytes: 1GiB
-    # Maximum reconnect backoff, starting at one second. Unless set, an unreachable broker is retried every second
-    #maxRetryDelay: 1m
+      # Maximum messages queued on disk for the remote broker. auto is 1000000; the queue borrows more from storage.queueBudget while maxBytes and mqtt.queue.policy are auto too
+      #maxMessages: auto
+      # Maximum bytes queued for the remote broker. auto is 1GiB, and borrows like maxMessages
+      #maxBytes: auto
+    # Maximum reconnect backoff, starting at one second. auto is 1m, but retries an unreachable broker every second
+    #maxRetryDelay: auto
     # Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses
     #stateTopic: $SYS/broker/connection/plant/state # example
     # Topic on the remote broker for the connection state; not published by default

@@ -66,7 +66,7 @@ import java.util.stream.Stream;
  * {@link #get}; keys that only make sense together come as records.
  *
  * @param settings the values of plain keys by their paths, without secrets
- * @param given those of {@link #ADAPTIVE} that the operator has set
+ * @param given the paths of the adaptive keys that the operator has set
  * @param listeners by name, in the order in which they open; at least one
  * @param addresses where the nodes of a cluster reach this one
  * @param clusterTls of the links between nodes; empty for plain connections
@@ -186,7 +186,8 @@ public record CarillonConfig(
         ClusterKeys.check(values, problems);
         return new CarillonConfig(
                 Collections.unmodifiableMap(settings),
-                ADAPTIVE.stream()
+                KEYS.all().stream()
+                        .filter(key -> key.defaulting() == Key.Default.ADAPTIVE)
                         .map(Key::path)
                         .filter(path -> !values.origin(path).equals(Origin.DEFAULT))
                         .collect(Collectors.toUnmodifiableSet()),
@@ -208,19 +209,6 @@ public record CarillonConfig(
                         values.get(StorageKeys.BLOCK_CACHE),
                         values.get(StorageKeys.WRITE_BUFFERS)));
     }
-
-    /** Keys whose default adapts to the host or link, unlike the same value when it is set. */
-    static final List<Key<?>> ADAPTIVE =
-            List.of(
-                    ClusterKeys.SHARDS,
-                    ClusterKeys.ZONE,
-                    MqttKeys.CONNECT_TIMEOUT,
-                    MqttKeys.MAX_INFLIGHT,
-                    MqttKeys.MAX_INFLIGHT_FAST,
-                    MqttKeys.QUEUE_MAX_MESSAGES,
-                    MqttKeys.QUEUE_MAX_BYTES,
-                    MqttKeys.QUEUE_POLICY,
-                    StorageKeys.DISK_FREE_MIN);
 
     CarillonConfig withShards(int count) {
         Map<String, Object> changed = new TreeMap<>(settings);
@@ -245,7 +233,7 @@ public record CarillonConfig(
                 memory);
     }
 
-    /** Whether the operator has set an adaptive key, even if to its default value. */
+    /** Whether the operator has set an adaptive key to anything but {@code auto}. */
     public boolean isGiven(Key<?> key) {
         return given.contains(key.path());
     }

@@ -1,5 +1,6 @@
 package io.carillon.config;
 
+import io.carillon.config.auth.IssuerKeys;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.config.auth.SourceKeys;
 import io.carillon.config.bridge.BridgeKeys;
@@ -71,6 +72,9 @@ public final class EffectiveConfig {
                 }
             }
         }
+        for (String issuer : values.names(IssuerKeys.SECTION.name())) {
+            IssuerKeys.SECTION.keys().forEach(key -> entry(yaml, key, key.path(issuer)));
+        }
         for (ClientClassConfig each : config.classes()) {
             ClientClassConfig.SECTION
                     .keys()
@@ -106,23 +110,18 @@ public final class EffectiveConfig {
     }
 
     private <T> void entry(YamlWriter yaml, Key<T> key, String path) {
-        values.find(key, path)
-                .ifPresent(
-                        value -> {
-                            String text = YamlWriter.value(value, key.display(value));
-                            Origin origin = values.origin(path);
-                            String remark = origin.equals(Origin.DEFAULT) ? "" : origin.text();
-                            boolean adapts =
-                                    (CarillonConfig.ADAPTIVE.contains(key)
-                                                    || BridgeKeys.ADAPTIVE.contains(key))
-                                            && origin.equals(Origin.DEFAULT);
-                            yaml.entry(
-                                    path,
-                                    text,
-                                    adapts
-                                            ? YamlWriter.Style.KEY_COMMENTED
-                                            : YamlWriter.Style.ACTIVE,
-                                    remark);
-                        });
+        values.find(key, path).ifPresent(value -> entry(yaml, key, path, value));
+    }
+
+    private <T> void entry(YamlWriter yaml, Key<T> key, String path, T value) {
+        Origin origin = values.origin(path);
+        boolean given = !origin.equals(Origin.DEFAULT);
+        if (!given && key.defaulting() == Key.Default.ADAPTIVE) {
+            String base = key.display(config.find(key).orElse(value));
+            yaml.entry(path, Key.AUTO, YamlWriter.Style.ACTIVE, "based on " + base);
+        } else {
+            String text = YamlWriter.value(value, key.display(value));
+            yaml.entry(path, text, YamlWriter.Style.ACTIVE, given ? origin.text() : "");
+        }
     }
 }

@@ -28,6 +28,7 @@ final class ReferenceFile {
             """
             # Carillon's configuration: every key, commented out, with its default or a marked example.
             #
+            # Most deployments need only the keys in docs/configuration.md.
             # To change a key, uncomment it, set its value and start the broker with:
             #   bin/carillon --config conf/carillon.yaml
             # Each key is also a command-line option and an environment variable:
@@ -166,7 +167,11 @@ final class ReferenceFile {
             int depth = path.split("\\.").length - 1;
             yaml.comment(depth, key.comment());
         }
-        yaml.entry(path, value(key, text), style, remark(key, text));
+        if (key.takesAuto()) {
+            yaml.entry(path, Key.AUTO, style, "");
+        } else {
+            yaml.entry(path, value(key, text), style, remark(key, text));
+        }
     }
 
     private static String remark(Key<?> key, String text) {

@@ -15,6 +15,7 @@ import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.SinkKeys;
 import io.carillon.metadata.MetadataTable;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -104,6 +105,18 @@ public record ConnectorKind<C>(
 
     public boolean isList(String path) {
         return key(path).filter(key -> key.type().isList()).isPresent();
+    }
+
+    /** Omits the keys that are {@code auto}: that means the same, and every release can read it. */
+    public Map<String, String> withoutAuto(Map<String, String> settings) {
+        Map<String, String> kept = new LinkedHashMap<>(settings);
+        kept.keySet()
+                .removeIf(
+                        path ->
+                                key(path)
+                                        .filter(key -> key.isAuto(settings.get(path)))
+                                        .isPresent());
+        return kept;
     }
 
     /** The settings that a text stands for: one, or one for each entry of a mapping. */

@@ -39,7 +39,7 @@ public final class DefinitionReader<C> {
 
     /** Does not touch the disk. */
     public C read(String name, Map<String, String> settings) throws InvalidDefinition {
-        if (settings.isEmpty()) {
+        if (kind.withoutAuto(settings).isEmpty()) {
             throw new InvalidDefinition(
                     "the definition is empty; give the keys that "
                             + kind.prefix("NAME")

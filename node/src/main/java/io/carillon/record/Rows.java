@@ -176,7 +176,7 @@ public final class Rows {
         Set<String> groups = (flags & GROUPS) == 0 ? Set.of() : Principal.getGroups(row);
         long expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
         if (flags == 0 && expirySeconds != 0) {
-            // Builds of 19 to 22 December 2026 wrote a 0 first. Only durable sessions expire.
+            // An earlier layout has a 0 before the flags. Only durable sessions expire.
             flags = (int) expirySeconds;
             expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
         }

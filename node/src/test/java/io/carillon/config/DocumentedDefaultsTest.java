@@ -130,6 +130,9 @@ final class DocumentedDefaultsTest {
     }
 
     private boolean isDefault(Key<?> key, String documented) {
+        if (key.takesAuto()) {
+            return key.isAuto(documented);
+        }
         try {
             return value(key).equals(Optional.of(key.type().canonical(documented)));
         } catch (InvalidValue e) {
@@ -138,7 +141,9 @@ final class DocumentedDefaultsTest {
     }
 
     private <T> Optional<String> value(Key<T> key) {
-        return effective.find(key, key.path("any")).map(key.type()::format);
+        return key.takesAuto()
+                ? Optional.of(Key.AUTO)
+                : effective.find(key, key.path("any")).map(key.type()::format);
     }
 
     /** Pages may abbreviate a key to its last segments. */

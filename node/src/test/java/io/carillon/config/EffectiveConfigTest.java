@@ -7,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.config.listener.TlsConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Setting;
+import io.carillon.config.source.YamlSource;
+import io.carillon.connector.ConnectorKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The printed configuration. */
 final class EffectiveConfigTest {
+    private static final String NAMED_SECTIONS =
+            """
+            auth: {jwt: {issuer: 'https://login.example.org', audience: mqtt}}
+            issuers: {a: {issuer: 'https://partner.example.org', audience: mqtt}}
+            bridges: {a: {remotes: 'remote.example.org:1883', topics: 'a/# out 1'}}
+            streams: {a: {filter: a/#}}
+            workQueues: {a: {filter: a/#}}
+            """;
 
     @Test
     void readBackGivesTheSame() throws ConfigException {
@@ -38,6 +52,63 @@ final class EffectiveConfigTest {
     void ofTheDefaultsGivesThemBack() throws ConfigException {
         String yaml = Configs.effective("", Map.of()).toYaml();
         assertEquals(Configs.read(""), Configs.read(yaml));
+    }
+
+    @Test
+    void printsEveryDefaultAndReadsBackTheSame() throws ConfigException {
+        EffectiveConfig original = Configs.effective(NAMED_SECTIONS, Map.of());
+        String yaml = original.toYaml();
+
+        assertEquals(original.config(), Configs.read(yaml));
+        List<String> printed =
+                YamlSource.read("printed", yaml, new Problems()).stream()
+                        .map(Setting::path)
+                        .toList();
+        for (Key<?> key : keysWithDefaults()) {
+            assertTrue(key.standard() == null || printed.contains(key.path("a")), key.path());
+        }
+    }
+
+    @Test
+    void writingOutADefaultChangesNothing() throws ConfigException {
+        ConfigReader small =
+                new ConfigReader(
+                        Map.of("POD_ZONE", "east"),
+                        "host",
+                        MemoryBudget.of(384L << 20, 122L << 20));
+        CarillonConfig expected = small.read("test", NAMED_SECTIONS, List.of()).config();
+
+        for (Key<?> key : keysWithDefaults()) {
+            String setting = key.path("a") + "=" + key.writtenDefault();
+            assertEquals(
+                    expected,
+                    small.read("test", NAMED_SECTIONS, List.of(setting)).config(),
+                    setting);
+        }
+    }
+
+    private static List<Key<?>> keysWithDefaults() {
+        return CarillonConfig.KEYS.all().stream()
+                .filter(key -> key.writtenDefault() != null)
+                .filter(key -> !key.isNamed() || NAMED_SECTIONS.contains(key.section() + ": {a:"))
+                .toList();
+    }
+
+    @Test
+    void autoOverridesANumberFromTheFile() throws ConfigException {
+        String file = "mqtt: {maxInflight: 64}";
+
+        assertTrue(Configs.read(file).isGiven(MqttKeys.MAX_INFLIGHT));
+        assertEquals(Configs.read(""), Configs.read(file, "mqtt.maxInflight=auto"));
+        assertEquals(1, Configs.problems("mqtt: {maxQos: auto}").size());
+    }
+
+    @Test
+    void aStoredDefinitionOmitsAutoOnlyWhereItIsTheDefault() {
+        assertEquals(
+                Map.of("clientId", "auto", "maxRetryDelay", "1m"),
+                ConnectorKind.BRIDGE.withoutAuto(
+                        Map.of("clientId", "auto", "maxRetryDelay", "1m", "maxInflight", "auto")));
     }
 
     @Test

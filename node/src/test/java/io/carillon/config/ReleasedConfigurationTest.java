@@ -21,6 +21,9 @@ final class ReleasedConfigurationTest {
                 String standard = key.standard() == null ? "none" : key.standard();
                 facts.add(key.path() + " has the default: " + standard);
                 facts.add(key.path() + " is the variable: " + Key.variable(key.path()));
+                if (key.takesAuto()) {
+                    facts.add(key.path() + " takes: " + Key.AUTO);
+                }
                 key.type().takes().forEach(each -> facts.add(key.path() + " takes: " + each));
             }
         }

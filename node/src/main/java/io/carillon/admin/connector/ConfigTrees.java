@@ -174,7 +174,7 @@ record ConfigTrees(ConnectorKind<?> kind) {
         return ConnectorKey.newBuilder()
                 .setPath(path)
                 .setHelp(key.comment())
-                .setDefaultValue(Objects.toString(key.standard(), ""))
+                .setDefaultValue(Objects.toString(key.writtenDefault(), ""))
                 .setExample(key.example())
                 .setShape(shape(path))
                 .setSecret(key.secret())

@@ -281,7 +281,8 @@ final class DefinitionEditor<C> {
                     .check("", config);
             Map<String, String> base =
                     isPatch && stored != null ? Secrets.mask(kind, stored) : Map.of();
-            Map<String, String> settings = Secrets.restore(kind, trees.merge(base, config), stored);
+            Map<String, String> settings =
+                    Secrets.restore(kind, kind.withoutAuto(trees.merge(base, config)), stored);
             C parsed = definitions.reader().read(name, settings);
             definitions.reader().checkFiles(settings);
             return new Definition<>(name, settings, MetadataWrite.ANY, parsed);

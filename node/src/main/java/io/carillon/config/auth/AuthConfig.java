@@ -32,12 +32,12 @@ public record AuthConfig(
     public static final KeyGroup KEYS = new KeyGroup();
 
     public static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
-            KEYS.of(
-                    "auth.allowAnonymous",
-                    Types.choice(AnonymousPolicy.class),
-                    "loopback",
-                    "Accept clients without credentials: true, false, or loopback (from this host only)."
-                            + " Defaults to false once an authentication method is configured");
+            KEYS.derived(
+                    KEYS.of(
+                            "auth.allowAnonymous",
+                            Types.choice(AnonymousPolicy.class),
+                            "loopback",
+                            "Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured"));
 
     static final Key<ClientIdPolicy> CLIENT_ID =
             KEYS.of(

@@ -34,7 +34,8 @@ public final class IssuerKeys {
                 key.standard(),
                 key.example().replace("login.example", "partner.example"),
                 key.kind(),
-                "Like " + key.path());
+                "Like " + key.path(),
+                key.defaulting());
     }
 
     /** All issuers of clients' tokens, {@code auth.jwt} first. */

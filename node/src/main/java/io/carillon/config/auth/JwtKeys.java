@@ -199,11 +199,12 @@ public final class JwtKeys {
             NameSeparator.key(KEYS, PREFIX + "groupsSeparator");
 
     static final Key<JwtConfig.AbsentGroups> ABSENT_GROUPS =
-            KEYS.of(
-                    PREFIX + "absentGroups",
-                    Types.choice(JwtConfig.AbsentGroups.class),
-                    "unknown",
-                    "The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none");
+            KEYS.adaptive(
+                    KEYS.of(
+                            PREFIX + "absentGroups",
+                            Types.choice(JwtConfig.AbsentGroups.class),
+                            "unknown",
+                            "The groups of a token without groupsClaim: unknown (every group's deny rules apply) or none. auto is unknown, with a warning"));
 
     static final Key<String> PUBLISH_CLAIM =
             KEYS.optional(

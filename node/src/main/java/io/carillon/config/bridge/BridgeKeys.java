@@ -95,36 +95,36 @@ public final class BridgeKeys {
                     "Keep-alive interval for detecting a dead connection");
 
     static final Key<Integer> INFLIGHT_MAX =
-            KEYS.of(
-                    "bridges.*.maxInflight",
-                    Types.integer(1, BridgeConfig.INFLIGHT_MAX),
-                    "500",
-                    "Maximum in-flight QoS 1 and 2 messages in each direction. Unless set, a QoS 2 bridge sends 20 to a broker without a Receive Maximum");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "bridges.*.maxInflight",
+                            Types.integer(1, BridgeConfig.INFLIGHT_MAX),
+                            "500",
+                            "Maximum in-flight QoS 1 and 2 messages in each direction. auto is 500, but a QoS 2 bridge sends 20 to a broker without a Receive Maximum"));
 
     static final Key<Integer> QUEUE_MESSAGES_MAX =
-            KEYS.of(
-                    "bridges.*.queue.maxMessages",
-                    Types.integer(1, 100_000_000),
-                    "1000000",
-                    "Maximum messages queued on disk for the remote broker. Unless a limit or mqtt.queue.policy is set, it borrows more from storage.queueBudget");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "bridges.*.queue.maxMessages",
+                            Types.integer(1, 100_000_000),
+                            "1000000",
+                            "Maximum messages queued on disk for the remote broker. auto is 1000000; the queue borrows more from storage.queueBudget while maxBytes and mqtt.queue.policy are auto too"));
 
     static final Key<Long> QUEUE_BYTES_MAX =
-            KEYS.of(
-                    "bridges.*.queue.maxBytes",
-                    Units.bytes("1KiB", "1TiB"),
-                    "1GiB",
-                    "Maximum bytes queued for the remote broker");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "bridges.*.queue.maxBytes",
+                            Units.bytes("1KiB", "1TiB"),
+                            "1GiB",
+                            "Maximum bytes queued for the remote broker. auto is 1GiB, and borrows like maxMessages"));
 
     static final Key<Long> RETRY_MAX =
-            KEYS.of(
-                    "bridges.*.maxRetryDelay",
-                    Units.millis("1s", "1d"),
-                    "1m",
-                    "Maximum reconnect backoff, starting at one second. Unless set, an unreachable broker is retried every second");
-
-    /** Keys whose default adapts, unlike the same value when it is set. */
-    public static final List<Key<?>> ADAPTIVE =
-            List.of(INFLIGHT_MAX, QUEUE_MESSAGES_MAX, QUEUE_BYTES_MAX, RETRY_MAX);
+            KEYS.adaptive(
+                    KEYS.of(
+                            "bridges.*.maxRetryDelay",
+                            Units.millis("1s", "1d"),
+                            "1m",
+                            "Maximum reconnect backoff, starting at one second. auto is 1m, but retries an unreachable broker every second"));
 
     static final Key<String> STATE_TOPIC =
             KEYS.optional(

@@ -47,11 +47,12 @@ public final class ClusterKeys {
                     "Number of nodes in the cluster. Once they have joined, the quorum follows the nodes that are added or removed");
 
     public static final Key<Integer> SHARDS =
-            KEYS.of(
-                    "cluster.shards",
-                    Types.integer(1, 1024),
-                    "16",
-                    "Number of shards (partitions) of durable state; fixed when the data directory is created. If it is not set, a node uses the number of its data directory, or of the cluster that it joins");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "cluster.shards",
+                            Types.integer(1, 1024),
+                            "16",
+                            "Number of shards (partitions) of durable state; fixed when the data directory is created. auto is the number of the data directory or cluster, or else cluster.initialShards or 16"));
 
     public static final Key<Integer> INITIAL_SHARDS =
             KEYS.optional(
@@ -85,14 +86,15 @@ public final class ClusterKeys {
                             + " Alias: cluster.initialMembers");
 
     public static final Key<String> ZONE =
-            KEYS.optional(
-                    "cluster.zone",
-                    Types.text(
-                            Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}"),
-                            "a zone: 1 to 63 letters, digits, '.', '_', '/' or '-', the first a"
-                                    + " letter or digit"),
-                    "eu-central-1a",
-                    "This node's failure domain, such as an availability zone or rack; replicas are spread across zones");
+            KEYS.adaptive(
+                    KEYS.optional(
+                            "cluster.zone",
+                            Types.text(
+                                    Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}"),
+                                    "a zone: 1 to 63 letters, digits, '.', '_', '/' or '-', the first a"
+                                            + " letter or digit"),
+                            "eu-central-1a",
+                            "This node's failure domain, such as the availability zone eu-central-1a or a rack; replicas are spread across zones. auto is the environment variable POD_ZONE, if it is set"));
 
     public static final Key<Long> FILL_BYTES_PER_SECOND =
             KEYS.of(

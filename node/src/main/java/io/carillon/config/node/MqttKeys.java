@@ -93,11 +93,12 @@ public final class MqttKeys {
                     "Overload protection: threshold for heap usage after garbage collection, in percent");
 
     public static final Key<Long> CONNECT_TIMEOUT =
-            KEYS.of(
-                    "mqtt.connectTimeout",
-                    Units.millis("100ms", "10m"),
-                    "10s",
-                    "Time limit from opening a connection to an accepted CONNECT, including the TLS handshake");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "mqtt.connectTimeout",
+                            Units.millis("100ms", "10m"),
+                            "10s",
+                            "Time limit from opening a connection to an accepted CONNECT, including the TLS handshake. auto is 10s, extended for slow links"));
 
     public static final Key<Integer> MAX_CONNECT_SIZE =
             KEYS.of(
@@ -178,19 +179,20 @@ public final class MqttKeys {
                     "Maximum in-flight QoS 1 and 2 messages from a client (the broker's Receive Maximum)");
 
     public static final Key<Integer> MAX_INFLIGHT =
-            KEYS.of(
-                    "mqtt.maxInflight",
-                    Types.integer(1, 65_535),
-                    "64",
-                    "In-flight QoS 1 and 2 messages to a client; unless this is set, a client that sends a Receive Maximum gets that many");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "mqtt.maxInflight",
+                            Types.integer(1, 65_535),
+                            "64",
+                            "Maximum in-flight QoS 1 and 2 messages to a client. auto is the client's Receive Maximum, or else starts at 64 and grows"));
 
     public static final Key<Integer> MAX_INFLIGHT_FAST =
-            KEYS.of(
-                    "mqtt.maxInflightFast",
-                    Types.integer(1, 65_535),
-                    "1024",
-                    "How far the in-flight window grows for a client that acknowledges quickly or in batches,"
-                            + " capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "mqtt.maxInflightFast",
+                            Types.integer(1, 65_535),
+                            "1024",
+                            "How far the in-flight window grows for a client that acknowledges quickly or in batches. auto is mqtt.maxInflight if that is a number, or else 1024 or the client's Receive Maximum"));
 
     public static final Key<Integer> TOPIC_ALIAS_MAX =
             KEYS.of(
@@ -284,12 +286,12 @@ public final class MqttKeys {
                     "Maximum subscriptions per client");
 
     public static final Key<Long> SESSIONS_MAX_BYTES =
-            KEYS.of(
-                    "mqtt.sessions.maxBytes",
-                    Units.bytes("64KiB", "1024TiB"),
-                    "8GiB",
-                    "Approximate size limit for all durable (persistent) sessions, counting IDs, wills and"
-                            + " filters; beyond it new sessions are rejected. Defaults to at most half of the heap");
+            KEYS.derived(
+                    KEYS.of(
+                            "mqtt.sessions.maxBytes",
+                            Units.bytes("64KiB", "1024TiB"),
+                            "8GiB",
+                            "Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. auto is half of the heap, at most 8GiB"));
 
     public static final Key<Long> SESSIONS_MAX_BYTES_PER_USER =
             KEYS.clusterWide(
@@ -306,12 +308,12 @@ public final class MqttKeys {
                     "Offline sessions kept in the heap, over all shards; older ones are evicted to disk");
 
     public static final Key<Long> OUTBOUND_MAX_BYTES =
-            KEYS.of(
-                    "mqtt.outbound.maxBytes",
-                    Units.bytes("16KiB", "1GiB"),
-                    "1MiB",
-                    "Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped; the default"
-                            + " is lower on small machines");
+            KEYS.derived(
+                    KEYS.of(
+                            "mqtt.outbound.maxBytes",
+                            Units.bytes("16KiB", "1GiB"),
+                            "1MiB",
+                            "Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped. auto is 1MiB, or less on small machines"));
 
     public static final Key<Long> OUTBOUND_SLOW_READER_TIMEOUT =
             KEYS.of(
@@ -321,18 +323,20 @@ public final class MqttKeys {
                     "How long a client with a full outbound buffer may read nothing before it is disconnected");
 
     public static final Key<Integer> QUEUE_MAX_MESSAGES =
-            KEYS.clusterWide(
-                    "mqtt.queue.maxMessages",
-                    Types.integer(1, 100_000_000),
-                    "100000",
-                    "Maximum messages in a client's queue. Unless a limit or the policy is set, a persistent session borrows more from storage.queueBudget");
+            KEYS.adaptive(
+                    KEYS.clusterWide(
+                            "mqtt.queue.maxMessages",
+                            Types.integer(1, 100_000_000),
+                            "100000",
+                            "Maximum messages in a client's queue. auto is 100000; a persistent session borrows more from storage.queueBudget while maxBytes and policy are auto too"));
 
     public static final Key<Long> QUEUE_MAX_BYTES =
-            KEYS.clusterWide(
-                    "mqtt.queue.maxBytes",
-                    Units.bytes("1KiB", "1TiB"),
-                    "64MiB",
-                    "Maximum bytes in a client's queue");
+            KEYS.adaptive(
+                    KEYS.clusterWide(
+                            "mqtt.queue.maxBytes",
+                            Units.bytes("1KiB", "1TiB"),
+                            "64MiB",
+                            "Maximum bytes in a client's queue. auto is 64MiB, and borrows like maxMessages"));
 
     public static final Key<Long> QUEUE_RESERVE_BYTES =
             KEYS.of(
@@ -342,11 +346,12 @@ public final class MqttKeys {
                     "Disk space for wills, due delayed messages and presence events that wait behind a full work queue or sink, and for each holding queue of a shared subscription");
 
     public static final Key<QueuePolicy> QUEUE_POLICY =
-            KEYS.clusterWide(
-                    "mqtt.queue.policy",
-                    Types.choice(QueuePolicy.class),
-                    "reject-new",
-                    "Overflow policy for a full queue: reject-new (drop the new message) or drop-oldest");
+            KEYS.adaptive(
+                    KEYS.clusterWide(
+                            "mqtt.queue.policy",
+                            Types.choice(QueuePolicy.class),
+                            "reject-new",
+                            "What a full queue drops: reject-new (the new message) or drop-oldest. With auto, a persistent session at a fixed limit drops the new message, and a clean session is disconnected"));
 
     public static final Key<Boolean> QUEUE_QOS0_WHILE_OFFLINE =
             KEYS.clusterWide(

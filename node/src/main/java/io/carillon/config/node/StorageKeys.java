@@ -20,25 +20,28 @@ public final class StorageKeys {
                             + " or os (left to the operating system)");
 
     public static final Key<Long> BLOCK_CACHE =
-            KEYS.of(
-                    "storage.blockCache",
-                    Units.bytes("1MiB", "1TiB"),
-                    "64MiB",
-                    "Off-heap cache for blocks read from disk; the default is lower on small machines");
+            KEYS.derived(
+                    KEYS.of(
+                            "storage.blockCache",
+                            Units.bytes("1MiB", "1TiB"),
+                            "64MiB",
+                            "Off-heap cache for blocks read from disk. auto is 64MiB, or less on small machines"));
 
     public static final Key<Long> WRITE_BUFFERS =
-            KEYS.of(
-                    "storage.writeBuffers",
-                    Units.bytes("4MiB", "64GiB"),
-                    "64MiB",
-                    "Off-heap memory for writes not yet flushed to table files; the default is lower on small machines");
+            KEYS.derived(
+                    KEYS.of(
+                            "storage.writeBuffers",
+                            Units.bytes("4MiB", "64GiB"),
+                            "64MiB",
+                            "Off-heap memory for writes not yet flushed to table files. auto is 64MiB, or less on small machines"));
 
     public static final Key<Long> DISK_FREE_MIN =
-            KEYS.of(
-                    "storage.diskFreeMin",
-                    Units.bytes("0", "1TiB"),
-                    "256MiB",
-                    "Minimum free disk space; below it, messages that must be stored are rejected. The default is at most 1/16 of the volume");
+            KEYS.adaptive(
+                    KEYS.of(
+                            "storage.diskFreeMin",
+                            Units.bytes("0", "1TiB"),
+                            "256MiB",
+                            "Minimum free disk space; below it, messages that must be stored are rejected. auto is 256MiB, at most 1/16 of the volume"));
 
     public static final Key<Long> QUEUE_BUDGET =
             KEYS.of(

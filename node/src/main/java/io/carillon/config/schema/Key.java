@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param example the default, or a value that shows what the key takes
  * @param kind what else holds for it
  * @param comment one line that says what it does, without a full stop at its end
+ * @param defaulting whether {@code standard} is the whole default, or only its base
  */
 public record Key<T>(
         String path,
@@ -19,7 +20,29 @@ public record Key<T>(
         @Nullable String standard,
         String example,
         Kind kind,
-        String comment) {
+        String comment,
+        Default defaulting) {
+    /** Selects a default that is not a fixed value, as omitting the key does. */
+    public static final String AUTO = "auto";
+
+    /** How a key behaves while it is not set. */
+    public enum Default {
+        FIXED,
+        /** Computed at startup from the host or other keys; setting that value changes nothing. */
+        DERIVED,
+        /** Behaves unlike any value that can be set. */
+        ADAPTIVE
+    }
+
+    public Key(
+            String path,
+            ValueType<T> type,
+            @Nullable String standard,
+            String example,
+            Kind kind,
+            String comment) {
+        this(path, type, standard, example, kind, comment, Default.FIXED);
+    }
 
     /** Kinds of keys. */
     public enum Kind {
@@ -28,6 +51,19 @@ public record Key<T>(
         SECRET,
         /** The leader of a shard applies its own value, so nodes compare theirs. */
         CLUSTER_WIDE
+    }
+
+    public boolean takesAuto() {
+        return defaulting != Default.FIXED;
+    }
+
+    public boolean isAuto(@Nullable String text) {
+        return takesAuto() && AUTO.equals(text);
+    }
+
+    /** The text that has the same effect as omitting the key, or null if there is none. */
+    public @Nullable String writtenDefault() {
+        return takesAuto() ? AUTO : standard;
     }
 
     public boolean secret() {

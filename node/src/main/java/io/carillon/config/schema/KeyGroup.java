@@ -48,6 +48,30 @@ public final class KeyGroup {
                 "Keep trusting the certificates in the CA file outside their validity period");
     }
 
+    /** Marks the default of a declared key as {@link Key.Default#ADAPTIVE}. */
+    public <T> Key<T> adaptive(Key<T> key) {
+        return replace(key, Key.Default.ADAPTIVE);
+    }
+
+    /** Marks the default of a declared key as {@link Key.Default#DERIVED}. */
+    public <T> Key<T> derived(Key<T> key) {
+        return replace(key, Key.Default.DERIVED);
+    }
+
+    private <T> Key<T> replace(Key<T> key, Key.Default defaulting) {
+        Key<T> marked =
+                new Key<>(
+                        key.path(),
+                        key.type(),
+                        key.standard(),
+                        key.example(),
+                        key.kind(),
+                        key.comment(),
+                        defaulting);
+        keys.set(keys.indexOf(key), marked);
+        return marked;
+    }
+
     public <T> Key<T> add(Key<T> key) {
         keys.add(key);
         return key;

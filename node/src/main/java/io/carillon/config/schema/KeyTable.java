@@ -155,6 +155,8 @@ public final class KeyTable {
                 problems.add(
                         given.origin(),
                         given.path() + " is an alias of " + path + "; set only one");
+            } else if (find(path).filter(key -> key.isAuto(given.text())).isPresent()) {
+                values.remove(path); // also overrides a number from an earlier source
             } else if (check(setting, problems)) {
                 values.put(setting);
             }

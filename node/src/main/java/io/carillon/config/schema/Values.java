@@ -20,6 +20,10 @@ public final class Values {
         settings.put(setting.path(), setting);
     }
 
+    void remove(String path) {
+        settings.remove(path);
+    }
+
     public void putIfAbsent(Setting setting) {
         settings.putIfAbsent(setting.path(), setting);
     }
