@@ -2,7 +2,9 @@ package io.carillon.simulation.invariant;
 
 import io.carillon.shard.state.ShardContext;
 import io.carillon.storage.memory.MemoryStore;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a shard's {@link LeaderMemory} every few records, for short-lived states, and while it is
@@ -15,12 +17,18 @@ final class LeaderSampler {
     /** Both intervals grow with the store, which bounds the cost. */
     private static final long BYTES_PER_INTERVAL = 256 << 10;
 
+    /** They also grow with the checks that one leadership has passed. */
+    private static final long CHECKS_PER_INTERVAL = 4;
+
     private final Object shard;
     private final MemoryStore store;
     private final Consumer<String> report;
     private long checkedRecord;
     private long checkedMillis;
     private long intervals = 1;
+    private @Nullable Object leadership;
+    private @Nullable ShardContext context;
+    private long checks;
 
     LeaderSampler(Object shard, MemoryStore store, Consumer<String> report) {
         this.shard = shard;
@@ -29,8 +37,14 @@ final class LeaderSampler {
     }
 
     void sample(long nowMillis) {
-        Object leadership = Fields.read(shard, "leadership");
-        if (!(Fields.read(leadership, "context") instanceof ShardContext context)) {
+        Object current = Fields.read(shard, "leadership");
+        if (!Objects.equals(current, leadership)) {
+            leadership = current;
+            context = (ShardContext) Fields.read(current, "context");
+            checks = 0;
+            intervals = 1;
+        }
+        if (context == null) {
             return;
         }
         long record = context.journal().newest();
@@ -43,7 +57,7 @@ final class LeaderSampler {
             memory.check();
             checkedRecord = record;
             checkedMillis = nowMillis;
-            intervals = 1 + store.bytes() / BYTES_PER_INTERVAL;
+            intervals = 1 + store.bytes() / BYTES_PER_INTERVAL + checks++ / CHECKS_PER_INTERVAL;
         }
     }
 }

@@ -9,6 +9,7 @@ import io.carillon.simulation.random.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -30,6 +31,8 @@ import picocli.CommandLine.Option;
         description =
                 "Runs the broker under random configurations and faults, and checks its guarantees.")
 public final class Simulator implements Callable<Integer> {
+    private static final int PROGRESS_RUNS = 20;
+
     @Option(names = "--minutes", description = "How long to run new seeds.")
     double minutes = 10;
 
@@ -53,6 +56,13 @@ public final class Simulator implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Run only seeds that draw these features and faults.")
     List<String> required = List.of();
+
+    @Option(
+            names = "--without",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Run only seeds that draw none of these.")
+    List<String> excluded = List.of();
 
     @Option(
             names = "--only",
@@ -114,7 +124,9 @@ public final class Simulator implements Callable<Integer> {
                         .map(Object::toString)
                         .toList();
         for (String name :
-                Stream.concat(required.stream(), Stream.ofNullable(only).flatMap(List::stream))
+                Stream.of(required, excluded, only)
+                        .filter(Objects::nonNull)
+                        .flatMap(List::stream)
                         .toList()) {
             if (!names.contains(name) && !name.equals("NONE")) {
                 System.err.println(name + " is not a feature or fault; choose from " + names);
@@ -158,9 +170,16 @@ public final class Simulator implements Callable<Integer> {
                             && failures.get() < failuresMax
                             && (faultsMax == null || summary.faults() < faultsMax)) {
                         Plan plan = plan(next.getAndIncrement());
-                        if (namesOf(plan).containsAll(required)) {
+                        if (namesOf(plan).containsAll(required)
+                                && Collections.disjoint(namesOf(plan), excluded)) {
                             Result result = Run.of(plan, traceDirectory != null);
-                            summary.add(result);
+                            if (summary.add(result) % PROGRESS_RUNS == 0) {
+                                System.out.printf(
+                                        "%d runs and %d faults in %d CPU-seconds%n",
+                                        summary.runs(),
+                                        summary.faults(),
+                                        (cpuMillis() - cpuBefore) / 1_000);
+                            }
                             report(result, Objects.requireNonNullElse(reduceRuns, 100));
                         }
                     }

@@ -22,8 +22,8 @@ final class Summary {
     private long millis;
     private long acknowledged;
 
-    synchronized void add(Result result) {
-        runs++;
+    /** Returns the number of runs so far. */
+    synchronized long add(Result result) {
         allRuns.add(result.shares());
         if (result.plan().has(Feature.SINGLE_FAULTS)) {
             singleFaultRuns.add(result.shares());
@@ -34,6 +34,7 @@ final class Summary {
         result.reached().forEach(state -> reached.merge(state, 1, Integer::sum));
         result.violations()
                 .forEach(violation -> violated.merge(violation.check(), 1, Integer::sum));
+        return ++runs;
     }
 
     synchronized long runs() {

@@ -83,7 +83,9 @@ public final class FaultInjector {
     public void start() {
         new GrowthFaults(run, network).start();
         run.repeat(
-                run.plan.pick("fault interval", 400, 800, 1_500),
+                run.plan.has(Feature.FREQUENT_FAULTS)
+                        ? 400
+                        : run.plan.pick("fault interval", 800, 1_500),
                 () -> {
                     // A cluster that never serves acknowledges nothing that it could lose.
                     boolean serves = run.nodes.stream().anyMatch(SimNode::isReady);

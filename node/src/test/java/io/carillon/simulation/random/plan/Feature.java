@@ -10,6 +10,8 @@ public enum Feature {
     RELAXED_FSYNC(8, 1),
     /** Each fault strikes a healthy cluster, and its failover and recovery are timed. */
     SINGLE_FAULTS(55, 1),
+    /** Without SINGLE_FAULTS: two to three faults per second instead of one. */
+    FREQUENT_FAULTS(33, 1),
     CHURN(70, 1),
     CLEAN_SESSIONS(50, 1),
     EXPIRING_SESSIONS(35, 1),
