@@ -44,25 +44,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a publication to everyone it is for: one call per delivery loop, never one per subscriber.
- * Any thread.
+ * Decides the stages of a publication: partition order, delay, provenance, birth certificate, retained store, and then {@link SubscriberDelivery}. Any thread.
  */
 public final class Router implements MessageRouter, ShardRouter {
-    private static final LoopTargets[] NO_LOOPS = {};
-    private static final SharedGroup[] NO_GROUPS = {};
+
+
     private static final int RETAINED_LOCKS = 256;
 
     private final TopicTrie trie;
-    private final DeliveryLoop[] eventLoops;
     private final ShardDelivery shardDelivery;
     private final DelaySettings delays;
-    private final boolean sparkplug;
-    private final BooleanSupplier certificateAuthors;
     private final Partitioner partitioner;
     private final @Nullable PartitionOrder order;
     private final Provenance provenance;
 
-    private final BooleanSupplier trustsSelections;
+    private final SubscriberDelivery subscribers;
+private final BirthCertificates births;
     private final LongAdder certificates = new LongAdder();
     private final Object[] retainedLocks =
             Stream.generate(Object::new).limit(RETAINED_LOCKS).toArray();
@@ -88,15 +85,13 @@ public final class Router implements MessageRouter, ShardRouter {
             ShardFeatures features,
             @Nullable PartitionOrder order) {
         this.delays = features.delayed();
-        this.sparkplug = features.sparkplug();
-        this.certificateAuthors = features.gate(Capability.SPARKPLUG_AUTHORS);
+        this.births = new BirthCertificates(features.sparkplug(), features.provenance(), features.gate(Capability.SPARKPLUG_AUTHORS));
         this.provenance = features.provenance();
         this.partitioner = new Partitioner(features.layouts(), features.streams());
         this.order = order;
         this.trie = trie;
         trie.announceScopesWhen(features.gate(Capability.READ_SCOPES));
-        this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
-        this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
+        this.subscribers = new SubscriberDelivery(trie, eventLoops, shardDelivery, features);
         this.shardDelivery = shardDelivery;
     }
 
@@ -141,8 +136,7 @@ public final class Router implements MessageRouter, ShardRouter {
         if (delays.appliesTo(topic)) {
             return delay(publication, receipt);
         }
-        Publication stamped = provenance.stamp(publication);
-        Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
+        Publication stamped = provenance.stamp(publication); Publication certificate = births.of(stamped);
         if (certificate != null) {
             routeBirth(stamped, certificate, selection, partitions, receipt);
             return null;
@@ -152,13 +146,12 @@ public final class Router implements MessageRouter, ShardRouter {
 
     private void routeBirth(
             Publication birth,
-            Topic certificate,
-            SharedSelection selection,
+            Publication copy, SharedSelection selection,
             PartitionChoice partitions,
             @Nullable Receipt receipt) {
         certificates.increment();
         PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
-        Publication copy = certificateOf(birth, certificate);
+        
         publishRetained(
                 copy,
                 SharedSelection.NONE,
@@ -173,29 +166,6 @@ public final class Router implements MessageRouter, ShardRouter {
         both.seal();
     }
 
-    /** It has QoS 1 so that it survives a failover. */
-    private Publication certificateOf(Publication birth, Topic topic) {
-        Message sent = birth.message();
-        PublishSequence sequence = birth.sequence();
-        return new Publication(
-                provenance.stamp(
-                        new Message(
-                                topic, sent.payload(), sent.properties(), sent.expiresAtMillis()),
-                        birth.publisherId(),
-                        birth.principal()),
-                QoS.AT_LEAST_ONCE,
-                true,
-                birth.publisherId(),
-                birth.attachment(),
-                sequence == null
-                        ? null
-                        : new PublishSequence(
-                                PublishSequence.source(sequence.session(), 0),
-                                sequence.number(),
-                                sequence.repeat()),
-                certificateAuthors.getAsBoolean() ? birth.principal() : null,
-                Publication.Source.BROKER);
-    }
 
     /** How many Sparkplug birth certificates were routed. */
     public long certificates() {
@@ -212,7 +182,7 @@ public final class Router implements MessageRouter, ShardRouter {
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
                 ? publishRetained(publication, selection, partitions, receipt)
-                : deliver(
+                : subscribers.deliver(
                         publication,
                         known == null ? trie.match(topic) : known,
                         selection,
@@ -246,7 +216,7 @@ public final class Router implements MessageRouter, ShardRouter {
         // only enqueue.
         synchronized (retainedLocks[Math.floorMod(topic.name().hashCode(), RETAINED_LOCKS)]) {
             retain(publication, whole);
-            outcome = deliver(publication, trie.match(topic), selection, partitions, share);
+            outcome = subscribers.deliver(publication, trie.match(topic), selection, partitions, share);
         }
         if (whole != null) {
             if (outcome != null) {
@@ -282,39 +252,6 @@ public final class Router implements MessageRouter, ShardRouter {
                         (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
-    private @Nullable PublishOutcome deliver(
-            Publication publication,
-            Match match,
-            SharedSelection selection,
-            PartitionChoice partitions,
-            @Nullable Receipt receipt) {
-        LoopTargets[] deliveryLoops = match.deliveryLoops();
-        boolean further = false;
-        for (LoopTargets each : deliveryLoops) {
-            if (each.deliveryLoop() < eventLoops.length) {
-                eventLoops[each.deliveryLoop()].deliver(publication, each.targets(), null);
-            } else {
-                further = true;
-            }
-        }
-        List<Target> members =
-                match.groups().length == 0 ? List.of() : pick(publication, match, selection);
-        List<SharedSelection.One> chosen =
-                selection.isEmpty() ? List.of() : deliverToChosen(publication, selection);
-        List<StreamSpec> streams = partitions.streams();
-        if (further || !members.isEmpty() || !chosen.isEmpty() || !streams.isEmpty()) {
-            deliver(
-                    partitions.address(publication),
-                    deliveryLoops,
-                    members,
-                    chosen,
-                    streams,
-                    match.hasKnownSubscriber() || !selection.isEmpty(),
-                    receipt);
-            return null;
-        }
-        return match.isEmpty() && selection.isEmpty() ? NO_SUBSCRIBERS : STORED;
-    }
 
     @Override
     public void publish(Publication publication, Receipt receipt) {
@@ -329,21 +266,7 @@ public final class Router implements MessageRouter, ShardRouter {
         }
     }
 
-    @Override
-    public SharedSelection choose(Topic topic) {
-        SharedGroup[] groups = trie.hasGroups() ? trie.match(topic).groups() : NO_GROUPS;
-        if (groups.length == 0) {
-            return partitioner.pin(topic, SharedSelection.EMPTY);
-        }
-        List<SharedSelection.One> each = new ArrayList<>(groups.length);
-        for (SharedGroup group : groups) {
-            Target member = group.pickFor(topic);
-            if (member != null) {
-                each.add(one(group.filter(), member));
-            }
-        }
-        return partitioner.pin(topic, new SharedSelection(each, true));
-    }
+@Override public SharedSelection choose(Topic topic) { return partitioner.pin(topic, subscribers.choose(topic)); }
 
     @Override
     public @Nullable Cause congestion() {
@@ -392,9 +315,7 @@ public final class Router implements MessageRouter, ShardRouter {
             Receipt receipt) {
         Topic topic = publication.message().topic();
         PublishReceipt whole = new PublishReceipt(receipt);
-        Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
-        if (certificate != null) {
-            Publication copy = certificateOf(publication, certificate);
+        Publication copy = births.of(publication); if (copy != null) {
             retryStamped(
                     copy,
                     SharedSelection.NONE,
@@ -419,122 +340,14 @@ public final class Router implements MessageRouter, ShardRouter {
         whole.seal();
     }
 
-    @Override
-    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
-        Target member =
-                trie.hasTaker(sharedFilter, topic) ? trie.pickFor(sharedFilter, topic) : null;
-        return member == null
-                ? SharedSelection.NONE
-                : new SharedSelection(List.of(one(sharedFilter, member)), true);
-    }
+@Override public SharedSelection choose(TopicFilter sharedFilter, Topic topic) { return subscribers.choose(sharedFilter, topic); }
 
-    private SharedSelection.One one(TopicFilter sharedFilter, Target member) {
-        SelectedMember selected = shardDelivery.locate(sharedFilter.text(), member.subscriber());
-        return new SharedSelection.One(selected, member);
-    }
 
-    @Override
-    public void give(Publication publication, SharedSelection selection, Receipt receipt) {
-        Target member = selection.each().getFirst().target();
-        if (member != null && !member.subscriber().acceptsHandover()) {
-            receipt.done(SharedSettings.NO_ROOM);
-            return;
-        }
-        List<SharedSelection.One> chosen = deliverToChosen(publication, selection);
-        if (chosen.isEmpty()) {
-            receipt.done(STORED);
-        } else {
-            deliver(publication, NO_LOOPS, List.of(), chosen, List.of(), true, receipt);
-        }
-    }
+@Override public void give(Publication publication, SharedSelection selection, Receipt receipt) { subscribers.give(publication, selection, receipt); }
 
-    @Override
-    public void redispatch(
-            Publication publication,
-            TopicFilter sharedFilter,
-            String leavingClientId,
-            Receipt receipt) {
-        Target member = trie.pickFor(sharedFilter, publication.message().topic());
-        if (member == null) {
-            receipt.done(NO_SUBSCRIBERS);
-        } else if (publication.sequence() == null
-                && member.subscriber().acceptsHandover()
-                && deliverAtEventLoop(publication.from(Publication.Source.HANDOVER), member)) {
-            receipt.done(STORED);
-        } else if (publication.qos().acknowledged()) {
-            shardDelivery.hold(publication.returned(), sharedFilter.text(), receipt);
-        } else if (deliverAtEventLoop(publication, member)) {
-            receipt.done(STORED);
-        } else {
-            deliver(publication, NO_LOOPS, List.of(member), List.of(), List.of(), true, receipt);
-        }
-    }
+@Override public void redispatch(Publication publication, TopicFilter sharedFilter, String leavingClientId, Receipt receipt) { subscribers.redispatch(publication, sharedFilter, receipt); }
 
-    /**
-     * Gives it to one member of each group of which none is chosen; returns those that are not at
-     * an event loop.
-     */
-    private List<Target> pick(Publication publication, Match match, SharedSelection selection) {
-        List<Target> further = List.of();
-        // A leader of an earlier release may have stored an incomplete choice.
-        if (selection.complete() && trustsSelections.getAsBoolean()) {
-            return further;
-        }
-        for (SharedGroup group : match.groups()) {
-            if (!selection.isEmpty() && selection.has(group.filter().text())) {
-                continue;
-            }
-            Target member = group.pickFor(publication.message().topic());
-            if (member != null && !deliverAtEventLoop(publication, member)) {
-                if (further.isEmpty()) {
-                    further = new ArrayList<>(match.groups().length);
-                }
-                further.add(member);
-            }
-        }
-        return further;
-    }
 
-    /** Gives it to those chosen who are at an event loop; returns the others. */
-    private List<SharedSelection.One> deliverToChosen(
-            Publication publication, SharedSelection selection) {
-        List<SharedSelection.One> further = new ArrayList<>(selection.each().size());
-        for (SharedSelection.One one : selection.each()) {
-            Target member = one.target();
-            if (member == null
-                    ? !(one.selected() instanceof SelectedMember.AmongPartitions)
-                    : !deliverAtEventLoop(publication, member)) {
-                further.add(one);
-            }
-        }
-        return further;
-    }
 
-    /** True if the member is at an event loop, and has it now. */
-    private boolean deliverAtEventLoop(Publication publication, Target member) {
-        int deliveryLoop = member.subscriber().deliveryLoop();
-        if (deliveryLoop >= eventLoops.length) {
-            return false;
-        }
-        eventLoops[deliveryLoop].deliver(publication, member.alone(), null);
-        return true;
-    }
 
-    private void deliver(
-            Publication publication,
-            LoopTargets[] deliveryLoops,
-            List<Target> members,
-            List<SharedSelection.One> chosen,
-            List<StreamSpec> streams,
-            boolean matched,
-            @Nullable Receipt receipt) {
-        PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        shardDelivery.deliver(publication, deliveryLoops, members, chosen, streams, whole);
-        if (whole != null) {
-            if (matched) {
-                whole.matched();
-            }
-            whole.seal();
-        }
-    }
 }
