@@ -49,8 +49,8 @@ public final class Outbox {
     /** False if the queue certainly has no withheld messages, which saves the lookup. */
     private boolean withholds;
 
-    /** Whether the removal of an unsent message may not be durable yet. */
-    private boolean removedUnsent;
+/** The last change that must be durable before further packets are sent. */
+private long watermark;
 
     private @Nullable OutboxSender sender;
 
@@ -275,7 +275,7 @@ public final class Outbox {
     /** Sending can wait for the commit of a drop, or of a withheld message's packet identifier. */
     public boolean needsPromptCommit() {
         return (withholds && (withheld() != null || unsent() > 0))
-                || (sender != null && (sender.awaitsDrops() || sender.holdsQos0()));
+                || (sender != null && (sender.isHolding() || sender.holdsQos0()));
     }
 
     boolean isSettled(long done) {
@@ -287,10 +287,15 @@ public final class Outbox {
         return ++doneEver;
     }
 
-    /** So many messages are durably done with. */
+    /** Makes further packets wait for all changes so far. */
+void raiseWatermark() { watermark = doneEver; }
+
+long watermark() { return watermark; }
+
+/** So many messages are durably done with. */
     public void settled(long done) {
         settledEver = Math.max(settledEver, done);
-        removedUnsent &= isUnsettled();
+        
     }
 
     /** The message at this place, and all before it, are durable. */
@@ -306,9 +311,7 @@ public final class Outbox {
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
         sender = new OutboxSender(this, ready, receiveMaximum);
-        if (droppedSeq > sentSeq || removedUnsent) {
-            sender.dropped();
-        }
+        
     }
 
     /** The client is gone: what was read is forgotten, it stays stored. */
@@ -437,12 +440,7 @@ public final class Outbox {
         }
         QueueTrimmer.abandonPacketId(this, queued);
         leave(queued.seq(), queued.bytes(), exit, effects);
-        if (queued.seq() >= sentSeq) {
-            removedUnsent = true;
-            if (sender != null) {
-                sender.dropped();
-            }
-        }
+        
     }
 
     /** Removes a message that {@link #peek} has returned, by its position and size. */
@@ -512,13 +510,11 @@ public final class Outbox {
     void removeOldest(Queued oldest, QueueExit exit, Effects effects) {
         droppedSeq = oldest.seq() + 1;
         leave(oldest.seq(), oldest.bytes(), exit, effects);
-        if (sender != null) {
-            sender.dropped();
-        }
+        
     }
 
-    void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {
-        doneEver++;
+    void leave(long seq, int messageBytes, QueueExit exit, Effects effects) { doneEver++;
+if (exit.precedesLaterSends()) { raiseWatermark(); }
         if (!isWithheld(seq)) {
             uncount(messageBytes);
         }

@@ -33,19 +33,14 @@ public final class OutboxSender {
     private long inflightBytes;
     private long inflightBytesMax = Long.MAX_VALUE;
     private @Nullable GrowingWindow growing;
-    private @Nullable DropBarrier drops;
+    private @Nullable HeldBatch held;
     private @Nullable Qos0Bypass bypass;
     private @Nullable Qos0Reserve reserve;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
 
-    // An identifier is used only once its reservation, or the end of it, is durable.
-    private long reservedAt;
-    private long unreservedAt;
-
-    /** The change that a repeated PUBREL waits for; negative until the first one is due. */
-    private long releasedAt;
+    private boolean reattached;
 
     private boolean paused;
     private boolean pauseUnconfirmed;
@@ -153,27 +148,12 @@ public final class OutboxSender {
 
     /** The connection's last PUBRECs may not be durable yet. */
     void reattached() {
-        releasedAt = -1;
+        reattached = true;
     }
 
-    private boolean areReleasesDurable() {
-        if (releasedAt < 0) {
-            releasedAt = queue.unsettle();
-        }
-        return queue.isSettled(releasedAt);
-    }
 
-    /** The queue has dropped unsent messages, perhaps not durably yet. */
-    void dropped() {
-        if (drops == null) {
-            drops = new DropBarrier(queue);
-        }
-        drops.dropped();
-    }
 
-    boolean awaitsDrops() {
-        return drops != null && drops.isHolding();
-    }
+    boolean isHolding() { return held != null; }
 
     /** Sends nothing until {@link #rewind}. */
     public void pause() {
@@ -183,7 +163,7 @@ public final class OutboxSender {
 
     /** True once per {@link #pause}, when the last message of this pass has been sent. */
     public boolean tryConfirmPause() {
-        if (!pauseUnconfirmed || awaitsDrops()) {
+        if (!pauseUnconfirmed || isHolding()) {
             return false;
         }
         pauseUnconfirmed = false;
@@ -215,11 +195,10 @@ public final class OutboxSender {
         if (bypass != null) {
             bypass.release(effects);
         }
-        if (drops != null && !drops.release(effects)) {
-            return;
-        }
+        if (held != null) { if (!queue.isSettled(held.watermark)) { return; }
+held.byPacketId.values().forEach(effects::send); held = null; }
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
-        while (!paused
+        while (!paused && (held == null || !held.isFull())
                 && (hasWindow() || (bypass != null && queue.storesQos0()))
                 && !effects.congested()
                 && readAhead(committedSeq)) {
@@ -232,9 +211,9 @@ public final class OutboxSender {
             }
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
             if (packetId == 0
-                    || (drops != null && drops.isFull())
+                    
                     || inflight.containsKey(packetId)
-                    || (next.released() && !areReleasesDurable())) {
+                    ) {
                 return;
             }
             ready.removeFirst();
@@ -259,14 +238,14 @@ public final class OutboxSender {
                     || !withheld.isReserved(next.packetId())
                     || !next.qos().acknowledged()
                     || next.released()) {
-                return queue.isSettled(unreservedAt) ? next.packetId() : 0;
+                return next.packetId();
             }
             queue.setAside(next); // to give it another identifier
         }
         if (withheld.packetId(next.seq()) == 0) {
             reservePage(withheld);
         }
-        return queue.isSettled(reservedAt) ? withheld.packetId(next.seq()) : 0;
+        return withheld.packetId(next.seq());
     }
 
     private void reservePage(WithheldMessages withheld) {
@@ -282,7 +261,7 @@ public final class OutboxSender {
             }
         }
         if (!unsent.isEmpty()) {
-            reservedAt = queue.unsettle();
+            queue.unsettle(); queue.raiseWatermark();
         }
     }
 
@@ -297,7 +276,8 @@ public final class OutboxSender {
         Message message = next.message();
         if (message == null) {
             inflight.put(packetId, Sent.of(next, true));
-            effects.send(new Pubrel(packetId));
+            if (reattached) { reattached = false; queue.unsettle(); queue.raiseWatermark(); }
+sendOrHold(packetId, new Pubrel(packetId), 0, effects);
             return;
         }
         boolean again =
@@ -307,7 +287,6 @@ public final class OutboxSender {
             effects.dropped(next, DropListener.Cause.EXPIRED);
             unreserve(next.seq());
             queue.leave(next.seq(), next.bytes(), QueueExit.EXPIRED, effects); // [MQTT-3.3.2-5]
-            dropped();
             return;
         }
         queue.sent(next.seq());
@@ -340,10 +319,16 @@ public final class OutboxSender {
             return;
         }
         Publish packet = publish(next, message, again, packetId); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
-        if (drops == null || !drops.hold(packet)) {
-            effects.send(packet);
-        }
-    }
+        sendOrHold(packetId, packet, message.bytes(), effects); }
+
+private void sendOrHold(int packetId, Packet packet, int bytes, Effects effects) {
+if (held == null && queue.isSettled(queue.watermark())) { effects.send(packet); } else { hold().add(packetId, packet, bytes); } }
+
+private HeldBatch hold() { if (held == null) { held = new HeldBatch(); }
+held.watermark = queue.watermark(); return held; }
+
+/** An acknowledgement from an earlier connection must not overtake the retransmission. */
+private boolean isHeld(int packetId) { return held != null && held.byPacketId.containsKey(packetId); }
 
     /** These take no place in the window, so each page waits for its commit instead. */
     private void withholdUnsent(int packetId, Queued entry, Effects effects) {
@@ -351,8 +336,7 @@ public final class OutboxSender {
             effects.withheld(entry, !hasWithheld);
         }
         withhold(packetId, entry, effects);
-        if (ready.isEmpty()) {
-            unreservedAt = queue.doneEver();
+        if (ready.isEmpty()) { queue.raiseWatermark(); hold().close();
         }
     }
 
@@ -380,8 +364,7 @@ public final class OutboxSender {
     /** PUBACK, also one with an error: the message is done with [MQTT-4.3.2-5]. */
     private void puback(Puback packet, Effects effects) {
         Sent sent = inflight.get(packet.packetId());
-        if (sent == null) {
-            return; // of an exchange that is over
+        if (sent == null || isHeld(packet.packetId())) { return; // of an exchange that is over
         }
         if (sent.qos() != QoS.AT_LEAST_ONCE) {
             effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBACK for a QoS 2 message");
@@ -399,6 +382,7 @@ public final class OutboxSender {
      */
     private void pubrec(Pubrec packet, Effects effects) {
         int packetId = packet.packetId();
+if (isHeld(packetId)) { return; }
         Sent sent = inflight.get(packetId);
         if (sent == null) {
             // After a PUBREL, the client would take a pending retransmission for a new message.
@@ -434,10 +418,7 @@ public final class OutboxSender {
     /** PUBCOMP: the exchange is over and the packet identifier free. */
     private void pubcomp(Pubcomp packet, Effects effects) {
         Sent sent = inflight.get(packet.packetId());
-        if (sent == null) {
-            return;
-        }
-        if (!sent.released()) {
+        if (sent == null || isHeld(packet.packetId())) { return; } if (!sent.released()) {
             effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBCOMP before PUBREC");
             return;
         }
@@ -484,7 +465,7 @@ public final class OutboxSender {
             boolean withheld = unreserve(sent.seq());
             queue.leave(sent.seq(), sent.bytes(), exit, effects);
             if (withheld) {
-                unreservedAt = queue.doneEver();
+                queue.raiseWatermark(); // its identifier may be used again
                 restoring |= exit == QueueExit.DELIVERED;
             }
         }

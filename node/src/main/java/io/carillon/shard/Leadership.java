@@ -362,14 +362,12 @@ final class Leadership {
     }
 
     private void admit(AttachRequest request, @Nullable ProbeVerdict verdict) {
-        try {
-            attachments.attach(request, verdict);
-        } catch (RuntimeException e) {
+journal.attempt(() -> attachments.attach(request, verdict), e -> {
             commandFailed(e);
             ReasonCode reason =
                     isLost() ? ReasonCode.USE_ANOTHER_SERVER : ReasonCode.SERVER_UNAVAILABLE;
             request.channel().refused(reason, ShardStopped.reasonForClient(e));
-        }
+});
     }
 
     void reattach(ReattachRequest request) {
@@ -381,15 +379,13 @@ final class Leadership {
             workQueues.reattach(request);
             return;
         }
-        try {
-            attachments.reattach(request);
-        } catch (RuntimeException e) {
+journal.attempt(() -> attachments.reattach(request), e -> {
             commandFailed(e);
             request.channel()
                     .close(
                             ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
                             ShardStopped.reasonForClient(e));
-        }
+});
     }
 
     /** Carries out what an attached connection asks, from this node or another. */
@@ -445,16 +441,15 @@ final class Leadership {
             fail(receipt);
             return;
         }
-        try {
-            attachments.detach(clientId, attachment, end);
+journal.attempt(() -> {attachments.detach(clientId, attachment, end);
             if (receipt != null) {
                 journal.whenPiggybackedDurable(() -> receipt.done(STORED), () -> fail(receipt));
             }
-        } catch (RuntimeException e) {
+}, e -> {
             commandFailed(e);
             LOG.warn("client {} left while its shard is stopped: {}", clientId, e.getMessage());
             fail(receipt);
-        }
+});
     }
 
     private void withSession(
@@ -483,9 +478,7 @@ final class Leadership {
         if (channel == null) {
             return;
         }
-        try {
-            command.accept(client, argument);
-        } catch (RuntimeException e) {
+journal.attempt(() -> command.accept(client, argument), e -> {
             commandFailed(e);
             if (!((e instanceof ShardStopped || e instanceof StorageException) && isLost())) {
                 if (client.session != null) {
@@ -494,7 +487,7 @@ final class Leadership {
                 channel.close(
                         ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, ShardStopped.reasonForClient(e));
             }
-        }
+});
     }
 
     /** True if another node leads, or will: the connection stays and is sent there. */
@@ -527,7 +520,7 @@ final class Leadership {
     private void commandFailed(RuntimeException e) {
         if (!(e instanceof ShardStopped)) {
             LOG.error("a command on shard {} failed", context.number(), e);
-            journal.resignIfCorrupt(e);
+            
         }
     }
 

@@ -222,8 +222,7 @@ final class PublishIntake {
 
     private void store(Arrival arrival, boolean blocked) {
         PublishSequence sequence = arrival.publication.sequence();
-        try {
-            fences.prepare();
+shard.journal().attempt(() -> {fences.prepare();
             if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
                 arrival.respond(NOT_LEADER);
             } else if (sequence == null) {
@@ -231,14 +230,14 @@ final class PublishIntake {
             } else {
                 storeOnce(arrival, sequence, blocked);
             }
-        } catch (RuntimeException e) {
+}, e -> {
             if (!(e instanceof ShardStopped)) {
                 LOG.error("shard {} failed to store a message", shard.number(), e);
             }
-            shard.journal().resignIfCorrupt(e);
+            
             deduplication.forget();
             arrival.done(shard.journal().failure());
-        }
+});
     }
 
     private void storeOnce(Arrival arrival, PublishSequence sequence, boolean blocked) {

@@ -152,8 +152,7 @@ public final class ReaderCommands {
             Predicate<Message> selected,
             CompletableFuture<Boolean> done) {
         DurableSession session = queue.session();
-        try {
-            shard.journal().requireRoom();
+shard.journal().attempt(() -> {shard.journal().requireRoom();
             List<Queued> page =
                     fromSeq >= endSeq || session.ended()
                             ? List.of()
@@ -180,8 +179,6 @@ public final class ReaderCommands {
                 }
             }
             shard.later(() -> discardFrom(queue, page.getLast().seq() + 1, endSeq, selected, done));
-        } catch (ShardStopped | StorageException e) {
-            done.completeExceptionally(e);
-        }
+}, done::completeExceptionally);
     }
 }

@@ -322,22 +322,15 @@ final class Shard implements ShardMachine<ShardRecord> {
             BiConsumer<Leadership, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         postWhenLoaded(
-                leader -> {
-                    try {
-                        task.accept(leader, answer);
-                    } catch (ShardStopped e) {
-                        // During a leadership transfer the caller retries at the next leader.
-                        answer.completeExceptionally(
-                                leader.isLost() ? new NotLeader(site.number()) : e);
-                    } catch (RuntimeException e) {
-                        answer.completeExceptionally(e);
-                    }
-                },
+                leader -> leader.context().journal().attempt(() -> task.accept(leader, answer), e -> answer.completeExceptionally(forCaller(leader, e))),
                 () -> answer.completeExceptionally(new NotLeader(site.number())));
         return answer;
     }
 
-    // The side of clients and the router.
+    /** During a leadership transfer the caller retries at the next leader. */
+private Exception forCaller(Leadership leader, RuntimeException e) { return e instanceof ShardStopped && leader.isLost() ? new NotLeader(site.number()) : e; }
+
+// The side of clients and the router.
 
     /** Runs the first task on the shard's loop if this node leads, else the second. Any thread. */
     void post(Consumer<Leadership> ifLeader, Runnable otherwise) {

@@ -32,6 +32,7 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
     AppendRefused.@Nullable Reason refusal;
 
     int resignations;
+boolean replicated;
 
     /** It refuses all records after so many more. */
     long appendsLeft = Long.MAX_VALUE;
@@ -85,8 +86,9 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
         resignations++;
     }
 
-    @Override
-    public boolean congested() {
+    @Override public boolean hasOtherReplicas(ShardId shard) { return replicated; }
+
+@Override public boolean congested() {
         return false;
     }
 

@@ -24,7 +24,10 @@ public final class StorageException extends RuntimeException {
         return new StorageException(message, cause, true);
     }
 
-    public boolean isCorruption() {
+    /** Corrupt files or an I/O error, as opposed to a row that no replica could decode. */
+public boolean isDiskFault() { return corruption || getCause() != null; }
+
+public boolean isCorruption() {
         return corruption;
     }
 }

@@ -88,13 +88,11 @@ final class SessionExpiry {
 
     /** What can't be read now is not forgotten. */
     private void tendAgain(Client client, long now) {
-        try {
-            tend(client);
-        } catch (StorageException e) {
-            shard.journal().resignIfCorrupt(e);
+shard.journal().attempt(() -> tend(client), e -> {
+            
             deadlines.set(client.id, now + AGAIN_MILLIS);
             throw e;
-        }
+});
     }
 
     /** Does what is due for an offline client, and schedules the rest. */

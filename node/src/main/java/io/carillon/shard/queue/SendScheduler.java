@@ -1,5 +1,6 @@
 package io.carillon.shard.queue;
 
+import io.carillon.storage.StorageException;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
@@ -96,10 +97,10 @@ public final class SendScheduler {
         long nowMillis = shard.clock().earliestMillis();
         for (Client client : now) {
             DurableSession session = client.session;
-            if (session == null || !client.isConnected()) {
-                continue;
-            }
-            try {
+            if (session != null && client.isConnected()) {
+shard.journal().attempt(() -> send(client, session, nowMillis), e -> failed(client, e)); } } }
+
+private void send(Client client, DurableSession session, long nowMillis) {
                 ClientEffects effects = new ClientEffects(shard, client);
                 session.outbox().sendQueued(nowMillis, effects);
                 effects.flush();
@@ -115,26 +116,21 @@ public final class SendScheduler {
                 }
                 client.requireSubscriber().updateStalled(shard);
                 resumeReplay(client);
-            } catch (RuntimeException e) {
-                failed(client, e);
-            }
-        }
     }
 
     /** Sends the messages before a position now, and the rest at the end of the turn. */
     void sendBefore(Client client, DurableSession session, long endSeq) {
-        try {
-            ClientEffects effects = new ClientEffects(shard, client);
+shard.journal().attempt(() -> {ClientEffects effects = new ClientEffects(shard, client);
             session.outbox().sendBefore(endSeq, shard.clock().earliestMillis(), effects);
             effects.flush();
             wake(client);
-        } catch (RuntimeException e) {
+}, e -> {
             failed(client, e);
-        }
+});
     }
 
     private void failed(Client client, RuntimeException e) {
-        boolean lost = e instanceof ShardStopped && shard.journal().isLost();
+        boolean lost = (e instanceof ShardStopped || e instanceof StorageException) && shard.journal().isLost();
         LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
         ClientChannel channel = client.channel;
         if (channel != null && !lost) {

@@ -173,17 +173,8 @@ public record ShardContext(
     /** What the log does not take any more is for the next leader, which finds what is stored. */
     public void whileLed(Runnable task) {
         if (journal.leads()) {
-            try {
-                task.run();
-            } catch (StorageException e) {
-                journal.resignIfCorrupt(e);
-                throw e;
-            } catch (ShardStopped e) {
-                LOG.info(
-                        "shard {}: deferring a write to the next leader: {}",
-                        number,
-                        e.getMessage());
-            }
+            journal.attempt(task, e -> { if (!(e instanceof ShardStopped)) { throw e; }
+LOG.info("shard {}: deferring a write to the next leader: {}", number, e.getMessage()); });
         }
     }
 

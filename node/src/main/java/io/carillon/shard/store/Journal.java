@@ -1,5 +1,6 @@
 package io.carillon.shard.store;
 
+import java.util.function.Consumer;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 
 import io.carillon.cluster.Epoch;
@@ -283,19 +284,17 @@ public final class Journal {
         stop();
     }
 
-    /**
-     * A step that met corrupt data is half done, so this discards the open record and leaves the
-     * shard to another replica, if there is one.
-     */
-    public void resignIfCorrupt(RuntimeException failure) {
-        if (failure instanceof StorageException storage
-                && storage.isCorruption()
-                && leads()
-                && log.hasOtherReplicas(shard)) {
-            log.resign(shard, "its data is corrupt");
-            lose();
-        }
-    }
+
+/**
+ * Runs a step that may fail halfway. If this node's disk is the cause, the open record and the leadership's memory are
+ * discarded, and another replica leads. Other failures would recur there, so the handler fails only the step's client.
+ */
+public void attempt(Runnable step, Consumer<RuntimeException> onFailure) {
+try { step.run(); } catch (RuntimeException e) {
+if (e instanceof StorageException storage && storage.isDiskFault() && leads() && log.hasOtherReplicas(shard)) {
+log.resign(shard, storage.isCorruption() ? "its data is corrupt" : "its disk has an I/O error");
+lose(); }
+onFailure.accept(e); } }
 
     /** No records are taken for a while, and another node may lead then. What was taken goes on. */
     public void pause() {

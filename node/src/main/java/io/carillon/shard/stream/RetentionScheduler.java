@@ -1,5 +1,6 @@
 package io.carillon.shard.stream;
 
+import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.storage.StorageException;
 import io.carillon.stream.StreamCatalog;
@@ -126,16 +127,14 @@ final class RetentionScheduler {
 
     private void run(PartitionId id, Progress own) {
         own.running = false;
-        try {
-            if (shard.journal().takesMore() && step(id, own)) {
+shard.journal().attempt(() -> {if (shard.journal().takesMore() && step(id, own)) {
                 own.running = true;
                 shard.onceStored(() -> run(id, own));
             }
-        } catch (StorageException e) {
-            if (errors.isDue()) {
-                LOG.error("cannot apply retention to {}, will retry; check the disk", id, e);
+}, e -> {
+            if (!(e instanceof ShardStopped) && errors.isDue()) { LOG.error("cannot apply retention to {}, will retry; check the disk", id, e);
             }
-        }
+});
     }
 
     /** Returns whether more work is due before the next tick. */

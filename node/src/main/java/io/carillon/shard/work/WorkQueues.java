@@ -82,15 +82,15 @@ public final class WorkQueues {
     }
 
     private void tick(WorkQueueSpec spec, Partition partition) {
-        try {
-            WorkQueue queue = reconcile(spec, partition);
+shard.journal().attempt(() -> {WorkQueue queue = reconcile(spec, partition);
             if (queue != null) {
                 queue.tick();
                 shard.metrics().workQueuePartitions.put(partition.queueId(), queue.status());
             }
-        } catch (ShardStopped | StorageException e) {
-            LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
-        }
+}, e -> {
+            if (!(e instanceof ShardStopped || e instanceof StorageException)) { throw e; }
+LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
+});
     }
 
     /**
