@@ -1,6 +1,5 @@
 package io.carillon.delivery;
 
-import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.backpressure.Cause;
@@ -8,13 +7,8 @@ import io.carillon.delivery.partition.PartitionChoice;
 import io.carillon.delivery.partition.PartitionOrder;
 import io.carillon.delivery.partition.Partitioner;
 import io.carillon.metadata.Capability;
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.PublishSequence;
-import io.carillon.record.SelectedMember;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
@@ -25,13 +19,9 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
-import io.carillon.shard.api.SharedSettings;
-import io.carillon.stream.StreamSpec;
 import io.carillon.topic.Addressee;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
-import io.carillon.topic.SharedGroup;
-import io.carillon.topic.Target;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,15 +29,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the stages of a publication: partition order, delay, provenance, birth certificate, retained store, and then {@link SubscriberDelivery}. Any thread.
+ * Decides the stages of a publication: partition order, delay, provenance, birth certificate,
+ * retained store, and then {@link SubscriberDelivery}. Any thread.
  */
 public final class Router implements MessageRouter, ShardRouter {
-
 
     private static final int RETAINED_LOCKS = 256;
 
@@ -59,7 +48,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final Provenance provenance;
 
     private final SubscriberDelivery subscribers;
-private final BirthCertificates births;
+    private final BirthCertificates births;
     private final LongAdder certificates = new LongAdder();
     private final Object[] retainedLocks =
             Stream.generate(Object::new).limit(RETAINED_LOCKS).toArray();
@@ -85,7 +74,11 @@ private final BirthCertificates births;
             ShardFeatures features,
             @Nullable PartitionOrder order) {
         this.delays = features.delayed();
-        this.births = new BirthCertificates(features.sparkplug(), features.provenance(), features.gate(Capability.SPARKPLUG_AUTHORS));
+        this.births =
+                new BirthCertificates(
+                        features.sparkplug(),
+                        features.provenance(),
+                        features.gate(Capability.SPARKPLUG_AUTHORS));
         this.provenance = features.provenance();
         this.partitioner = new Partitioner(features.layouts(), features.streams());
         this.order = order;
@@ -136,7 +129,8 @@ private final BirthCertificates births;
         if (delays.appliesTo(topic)) {
             return delay(publication, receipt);
         }
-        Publication stamped = provenance.stamp(publication); Publication certificate = births.of(stamped);
+        Publication stamped = provenance.stamp(publication);
+        Publication certificate = births.of(stamped);
         if (certificate != null) {
             routeBirth(stamped, certificate, selection, partitions, receipt);
             return null;
@@ -146,12 +140,13 @@ private final BirthCertificates births;
 
     private void routeBirth(
             Publication birth,
-            Publication copy, SharedSelection selection,
+            Publication copy,
+            SharedSelection selection,
             PartitionChoice partitions,
             @Nullable Receipt receipt) {
         certificates.increment();
         PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
-        
+
         publishRetained(
                 copy,
                 SharedSelection.NONE,
@@ -165,7 +160,6 @@ private final BirthCertificates births;
         }
         both.seal();
     }
-
 
     /** How many Sparkplug birth certificates were routed. */
     public long certificates() {
@@ -216,7 +210,9 @@ private final BirthCertificates births;
         // only enqueue.
         synchronized (retainedLocks[Math.floorMod(topic.name().hashCode(), RETAINED_LOCKS)]) {
             retain(publication, whole);
-            outcome = subscribers.deliver(publication, trie.match(topic), selection, partitions, share);
+            outcome =
+                    subscribers.deliver(
+                            publication, trie.match(topic), selection, partitions, share);
         }
         if (whole != null) {
             if (outcome != null) {
@@ -252,7 +248,6 @@ private final BirthCertificates births;
                         (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
-
     @Override
     public void publish(Publication publication, Receipt receipt) {
         publish(publication, SharedSelection.NONE, receipt);
@@ -266,7 +261,10 @@ private final BirthCertificates births;
         }
     }
 
-@Override public SharedSelection choose(Topic topic) { return partitioner.pin(topic, subscribers.choose(topic)); }
+    @Override
+    public SharedSelection choose(Topic topic) {
+        return partitioner.pin(topic, subscribers.choose(topic));
+    }
 
     @Override
     public @Nullable Cause congestion() {
@@ -315,7 +313,8 @@ private final BirthCertificates births;
             Receipt receipt) {
         Topic topic = publication.message().topic();
         PublishReceipt whole = new PublishReceipt(receipt);
-        Publication copy = births.of(publication); if (copy != null) {
+        Publication copy = births.of(publication);
+        if (copy != null) {
             retryStamped(
                     copy,
                     SharedSelection.NONE,
@@ -340,14 +339,22 @@ private final BirthCertificates births;
         whole.seal();
     }
 
-@Override public SharedSelection choose(TopicFilter sharedFilter, Topic topic) { return subscribers.choose(sharedFilter, topic); }
+    @Override
+    public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
+        return subscribers.choose(sharedFilter, topic);
+    }
 
+    @Override
+    public void give(Publication publication, SharedSelection selection, Receipt receipt) {
+        subscribers.give(publication, selection, receipt);
+    }
 
-@Override public void give(Publication publication, SharedSelection selection, Receipt receipt) { subscribers.give(publication, selection, receipt); }
-
-@Override public void redispatch(Publication publication, TopicFilter sharedFilter, String leavingClientId, Receipt receipt) { subscribers.redispatch(publication, sharedFilter, receipt); }
-
-
-
-
+    @Override
+    public void redispatch(
+            Publication publication,
+            TopicFilter sharedFilter,
+            String leavingClientId,
+            Receipt receipt) {
+        subscribers.redispatch(publication, sharedFilter, receipt);
+    }
 }

@@ -3,62 +3,55 @@ package io.carillon.delivery;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
-import io.carillon.backpressure.Cause;
 import io.carillon.delivery.partition.PartitionChoice;
-import io.carillon.delivery.partition.PartitionOrder;
-import io.carillon.delivery.partition.Partitioner;
 import io.carillon.metadata.Capability;
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.PublishOutcome;
-import io.carillon.session.PublishOutcome.Invalid;
-import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
-import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardFeatures;
-import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.stream.StreamSpec;
-import io.carillon.topic.Addressee;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers a publication to its matching subscribers, and to one member of each shared group: one call per delivery loop. Any thread. */
+/**
+ * Delivers a publication to its matching subscribers, and to one member of each shared group: one
+ * call per delivery loop. Any thread.
+ */
 final class SubscriberDelivery {
-private static final LoopTargets[] NO_LOOPS = {};
-private static final SharedGroup[] NO_GROUPS = {};
+    private static final LoopTargets[] NO_LOOPS = {};
+    private static final SharedGroup[] NO_GROUPS = {};
 
-private final TopicTrie trie;
-private final DeliveryLoop[] eventLoops;
-private final ShardDelivery shardDelivery;
-private final BooleanSupplier trustsSelections;
+    private final TopicTrie trie;
+    private final DeliveryLoop[] eventLoops;
+    private final ShardDelivery shardDelivery;
+    private final BooleanSupplier trustsSelections;
 
-SubscriberDelivery(TopicTrie trie, List<? extends DeliveryLoop> eventLoops, ShardDelivery shardDelivery, ShardFeatures features) {
-this.trie = trie; this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new); this.shardDelivery = shardDelivery;
-this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION); }
+    SubscriberDelivery(
+            TopicTrie trie,
+            List<? extends DeliveryLoop> eventLoops,
+            ShardDelivery shardDelivery,
+            ShardFeatures features) {
+        this.trie = trie;
+        this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
+        this.shardDelivery = shardDelivery;
+        this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
+    }
 
     /** Returns the outcome, or null if the receipt gets it later. */
-@Nullable PublishOutcome deliver(
+    @Nullable PublishOutcome deliver(
             Publication publication,
             Match match,
             SharedSelection selection,
@@ -134,11 +127,8 @@ this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION); }
         }
     }
 
-    void redispatch(
-            Publication publication,
-            TopicFilter sharedFilter,
-            
-            Receipt receipt) {
+    void redispatch(Publication publication, TopicFilter sharedFilter, Receipt receipt) {
+
         Target member = trie.pickFor(sharedFilter, publication.message().topic());
         if (member == null) {
             receipt.done(NO_SUBSCRIBERS);
@@ -222,5 +212,4 @@ this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION); }
             whole.seal();
         }
     }
-
 }

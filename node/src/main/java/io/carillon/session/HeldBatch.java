@@ -4,18 +4,27 @@ import io.carillon.mqtt.packet.Packet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Packets that wait for their queue's watermark to commit. They count as in flight, and later changes do not delay
- * them, so a queue that keeps overflowing still sends one batch per commit. */
+/**
+ * Packets that wait for their queue's watermark to commit. They count as in flight, and later
+ * changes do not delay them, so a queue that keeps overflowing still sends one batch per commit.
+ */
 final class HeldBatch {
-private static final long BYTES_MAX = 1 << 20;
+    private static final long BYTES_MAX = 1 << 20;
 
-final Map<Integer, Packet> byPacketId = new LinkedHashMap<>();
-long watermark;
-private long bytes;
+    final Map<Integer, Packet> byPacketId = new LinkedHashMap<>();
+    long watermark;
+    private long bytes;
 
-void add(int packetId, Packet packet, int messageBytes) { byPacketId.put(packetId, packet); bytes += messageBytes; }
+    void add(int packetId, Packet packet, int messageBytes) {
+        byPacketId.put(packetId, packet);
+        bytes += messageBytes;
+    }
 
-void close() { bytes = BYTES_MAX; }
+    void close() {
+        bytes = BYTES_MAX;
+    }
 
-boolean isFull() { return bytes >= BYTES_MAX; }
+    boolean isFull() {
+        return bytes >= BYTES_MAX;
+    }
 }

@@ -49,8 +49,8 @@ public final class Outbox {
     /** False if the queue certainly has no withheld messages, which saves the lookup. */
     private boolean withholds;
 
-/** The last change that must be durable before further packets are sent. */
-private long watermark;
+    /** The last change that must be durable before further packets are sent. */
+    private long watermark;
 
     private @Nullable OutboxSender sender;
 
@@ -288,14 +288,17 @@ private long watermark;
     }
 
     /** Makes further packets wait for all changes so far. */
-void raiseWatermark() { watermark = doneEver; }
+    void raiseWatermark() {
+        watermark = doneEver;
+    }
 
-long watermark() { return watermark; }
+    long watermark() {
+        return watermark;
+    }
 
-/** So many messages are durably done with. */
+    /** So many messages are durably done with. */
     public void settled(long done) {
         settledEver = Math.max(settledEver, done);
-        
     }
 
     /** The message at this place, and all before it, are durable. */
@@ -311,7 +314,6 @@ long watermark() { return watermark; }
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
         sender = new OutboxSender(this, ready, receiveMaximum);
-        
     }
 
     /** The client is gone: what was read is forgotten, it stays stored. */
@@ -440,7 +442,6 @@ long watermark() { return watermark; }
         }
         QueueTrimmer.abandonPacketId(this, queued);
         leave(queued.seq(), queued.bytes(), exit, effects);
-        
     }
 
     /** Removes a message that {@link #peek} has returned, by its position and size. */
@@ -510,11 +511,13 @@ long watermark() { return watermark; }
     void removeOldest(Queued oldest, QueueExit exit, Effects effects) {
         droppedSeq = oldest.seq() + 1;
         leave(oldest.seq(), oldest.bytes(), exit, effects);
-        
     }
 
-    void leave(long seq, int messageBytes, QueueExit exit, Effects effects) { doneEver++;
-if (exit.precedesLaterSends()) { raiseWatermark(); }
+    void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {
+        doneEver++;
+        if (exit.precedesLaterSends()) {
+            raiseWatermark();
+        }
         if (!isWithheld(seq)) {
             uncount(messageBytes);
         }

@@ -151,9 +151,9 @@ public final class OutboxSender {
         reattached = true;
     }
 
-
-
-    boolean isHolding() { return held != null; }
+    boolean isHolding() {
+        return held != null;
+    }
 
     /** Sends nothing until {@link #rewind}. */
     public void pause() {
@@ -195,10 +195,16 @@ public final class OutboxSender {
         if (bypass != null) {
             bypass.release(effects);
         }
-        if (held != null) { if (!queue.isSettled(held.watermark)) { return; }
-held.byPacketId.values().forEach(effects::send); held = null; }
+        if (held != null) {
+            if (!queue.isSettled(held.watermark)) {
+                return;
+            }
+            held.byPacketId.values().forEach(effects::send);
+            held = null;
+        }
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
-        while (!paused && (held == null || !held.isFull())
+        while (!paused
+                && (held == null || !held.isFull())
                 && (hasWindow() || (bypass != null && queue.storesQos0()))
                 && !effects.congested()
                 && readAhead(committedSeq)) {
@@ -210,10 +216,8 @@ held.byPacketId.values().forEach(effects::send); held = null; }
                 return;
             }
             int packetId = next.seq() < committedSeq ? packetId(next) : 0;
-            if (packetId == 0
-                    
-                    || inflight.containsKey(packetId)
-                    ) {
+            if (packetId == 0 || inflight.containsKey(packetId)) {
+
                 return;
             }
             ready.removeFirst();
@@ -261,7 +265,8 @@ held.byPacketId.values().forEach(effects::send); held = null; }
             }
         }
         if (!unsent.isEmpty()) {
-            queue.unsettle(); queue.raiseWatermark();
+            queue.unsettle();
+            queue.raiseWatermark();
         }
     }
 
@@ -276,8 +281,12 @@ held.byPacketId.values().forEach(effects::send); held = null; }
         Message message = next.message();
         if (message == null) {
             inflight.put(packetId, Sent.of(next, true));
-            if (reattached) { reattached = false; queue.unsettle(); queue.raiseWatermark(); }
-sendOrHold(packetId, new Pubrel(packetId), 0, effects);
+            if (reattached) {
+                reattached = false;
+                queue.unsettle();
+                queue.raiseWatermark();
+            }
+            sendOrHold(packetId, new Pubrel(packetId), 0, effects);
             return;
         }
         boolean again =
@@ -319,16 +328,29 @@ sendOrHold(packetId, new Pubrel(packetId), 0, effects);
             return;
         }
         Publish packet = publish(next, message, again, packetId); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
-        sendOrHold(packetId, packet, message.bytes(), effects); }
+        sendOrHold(packetId, packet, message.bytes(), effects);
+    }
 
-private void sendOrHold(int packetId, Packet packet, int bytes, Effects effects) {
-if (held == null && queue.isSettled(queue.watermark())) { effects.send(packet); } else { hold().add(packetId, packet, bytes); } }
+    private void sendOrHold(int packetId, Packet packet, int bytes, Effects effects) {
+        if (held == null && queue.isSettled(queue.watermark())) {
+            effects.send(packet);
+        } else {
+            hold().add(packetId, packet, bytes);
+        }
+    }
 
-private HeldBatch hold() { if (held == null) { held = new HeldBatch(); }
-held.watermark = queue.watermark(); return held; }
+    private HeldBatch hold() {
+        if (held == null) {
+            held = new HeldBatch();
+        }
+        held.watermark = queue.watermark();
+        return held;
+    }
 
-/** An acknowledgement from an earlier connection must not overtake the retransmission. */
-private boolean isHeld(int packetId) { return held != null && held.byPacketId.containsKey(packetId); }
+    /** An acknowledgement from an earlier connection must not overtake the retransmission. */
+    private boolean isHeld(int packetId) {
+        return held != null && held.byPacketId.containsKey(packetId);
+    }
 
     /** These take no place in the window, so each page waits for its commit instead. */
     private void withholdUnsent(int packetId, Queued entry, Effects effects) {
@@ -336,7 +358,9 @@ private boolean isHeld(int packetId) { return held != null && held.byPacketId.co
             effects.withheld(entry, !hasWithheld);
         }
         withhold(packetId, entry, effects);
-        if (ready.isEmpty()) { queue.raiseWatermark(); hold().close();
+        if (ready.isEmpty()) {
+            queue.raiseWatermark();
+            hold().close();
         }
     }
 
@@ -364,7 +388,8 @@ private boolean isHeld(int packetId) { return held != null && held.byPacketId.co
     /** PUBACK, also one with an error: the message is done with [MQTT-4.3.2-5]. */
     private void puback(Puback packet, Effects effects) {
         Sent sent = inflight.get(packet.packetId());
-        if (sent == null || isHeld(packet.packetId())) { return; // of an exchange that is over
+        if (sent == null || isHeld(packet.packetId())) {
+            return; // of an exchange that is over
         }
         if (sent.qos() != QoS.AT_LEAST_ONCE) {
             effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBACK for a QoS 2 message");
@@ -382,7 +407,9 @@ private boolean isHeld(int packetId) { return held != null && held.byPacketId.co
      */
     private void pubrec(Pubrec packet, Effects effects) {
         int packetId = packet.packetId();
-if (isHeld(packetId)) { return; }
+        if (isHeld(packetId)) {
+            return;
+        }
         Sent sent = inflight.get(packetId);
         if (sent == null) {
             // After a PUBREL, the client would take a pending retransmission for a new message.
@@ -418,7 +445,10 @@ if (isHeld(packetId)) { return; }
     /** PUBCOMP: the exchange is over and the packet identifier free. */
     private void pubcomp(Pubcomp packet, Effects effects) {
         Sent sent = inflight.get(packet.packetId());
-        if (sent == null || isHeld(packet.packetId())) { return; } if (!sent.released()) {
+        if (sent == null || isHeld(packet.packetId())) {
+            return;
+        }
+        if (!sent.released()) {
             effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBCOMP before PUBREC");
             return;
         }

@@ -39,12 +39,28 @@ public enum QueueExit {
         this.label = label;
     }
 
-    /** Whether a message that a crash brings back could then arrive for the first time, behind later ones. */
-boolean precedesLaterSends() { return switch (this) {
-case DELIVERED, REJECTED, AT_MOST_ONCE -> false;
-case EXPIRED, MOVED, PURGED, QUEUE_FULL, DISK_BUDGET, NOT_AUTHORIZED, TOO_LARGE, POISON_TOPIC, SESSION_ENDED, NO_GROUP_MEMBER -> true; }; }
+    /**
+     * Whether a message that a crash brings back could then arrive for the first time, behind later
+     * ones.
+     */
+    boolean precedesLaterSends() {
+        return switch (this) {
+            case DELIVERED, REJECTED, AT_MOST_ONCE -> false;
+            case EXPIRED,
+                    MOVED,
+                    PURGED,
+                    QUEUE_FULL,
+                    DISK_BUDGET,
+                    NOT_AUTHORIZED,
+                    TOO_LARGE,
+                    POISON_TOPIC,
+                    SESSION_ENDED,
+                    NO_GROUP_MEMBER ->
+                    true;
+        };
+    }
 
-/** The value of the metric label. */
+    /** The value of the metric label. */
     public String label() {
         return label;
     }

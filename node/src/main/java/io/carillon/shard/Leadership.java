@@ -362,12 +362,16 @@ final class Leadership {
     }
 
     private void admit(AttachRequest request, @Nullable ProbeVerdict verdict) {
-journal.attempt(() -> attachments.attach(request, verdict), e -> {
-            commandFailed(e);
-            ReasonCode reason =
-                    isLost() ? ReasonCode.USE_ANOTHER_SERVER : ReasonCode.SERVER_UNAVAILABLE;
-            request.channel().refused(reason, ShardStopped.reasonForClient(e));
-});
+        journal.attempt(
+                () -> attachments.attach(request, verdict),
+                e -> {
+                    commandFailed(e);
+                    ReasonCode reason =
+                            isLost()
+                                    ? ReasonCode.USE_ANOTHER_SERVER
+                                    : ReasonCode.SERVER_UNAVAILABLE;
+                    request.channel().refused(reason, ShardStopped.reasonForClient(e));
+                });
     }
 
     void reattach(ReattachRequest request) {
@@ -379,13 +383,15 @@ journal.attempt(() -> attachments.attach(request, verdict), e -> {
             workQueues.reattach(request);
             return;
         }
-journal.attempt(() -> attachments.reattach(request), e -> {
-            commandFailed(e);
-            request.channel()
-                    .close(
-                            ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
-                            ShardStopped.reasonForClient(e));
-});
+        journal.attempt(
+                () -> attachments.reattach(request),
+                e -> {
+                    commandFailed(e);
+                    request.channel()
+                            .close(
+                                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                                    ShardStopped.reasonForClient(e));
+                });
     }
 
     /** Carries out what an attached connection asks, from this node or another. */
@@ -441,15 +447,22 @@ journal.attempt(() -> attachments.reattach(request), e -> {
             fail(receipt);
             return;
         }
-journal.attempt(() -> {attachments.detach(clientId, attachment, end);
-            if (receipt != null) {
-                journal.whenPiggybackedDurable(() -> receipt.done(STORED), () -> fail(receipt));
-            }
-}, e -> {
-            commandFailed(e);
-            LOG.warn("client {} left while its shard is stopped: {}", clientId, e.getMessage());
-            fail(receipt);
-});
+        journal.attempt(
+                () -> {
+                    attachments.detach(clientId, attachment, end);
+                    if (receipt != null) {
+                        journal.whenPiggybackedDurable(
+                                () -> receipt.done(STORED), () -> fail(receipt));
+                    }
+                },
+                e -> {
+                    commandFailed(e);
+                    LOG.warn(
+                            "client {} left while its shard is stopped: {}",
+                            clientId,
+                            e.getMessage());
+                    fail(receipt);
+                });
     }
 
     private void withSession(
@@ -478,16 +491,20 @@ journal.attempt(() -> {attachments.detach(clientId, attachment, end);
         if (channel == null) {
             return;
         }
-journal.attempt(() -> command.accept(client, argument), e -> {
-            commandFailed(e);
-            if (!((e instanceof ShardStopped || e instanceof StorageException) && isLost())) {
-                if (client.session != null) {
-                    client.session.inbound().abort();
-                }
-                channel.close(
-                        ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, ShardStopped.reasonForClient(e));
-            }
-});
+        journal.attempt(
+                () -> command.accept(client, argument),
+                e -> {
+                    commandFailed(e);
+                    if (!((e instanceof ShardStopped || e instanceof StorageException)
+                            && isLost())) {
+                        if (client.session != null) {
+                            client.session.inbound().abort();
+                        }
+                        channel.close(
+                                ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                                ShardStopped.reasonForClient(e));
+                    }
+                });
     }
 
     /** True if another node leads, or will: the connection stays and is sent there. */
@@ -520,7 +537,6 @@ journal.attempt(() -> command.accept(client, argument), e -> {
     private void commandFailed(RuntimeException e) {
         if (!(e instanceof ShardStopped)) {
             LOG.error("a command on shard {} failed", context.number(), e);
-            
         }
     }
 

@@ -222,22 +222,30 @@ final class PublishIntake {
 
     private void store(Arrival arrival, boolean blocked) {
         PublishSequence sequence = arrival.publication.sequence();
-shard.journal().attempt(() -> {fences.prepare();
-            if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
-                arrival.respond(NOT_LEADER);
-            } else if (sequence == null) {
-                write(arrival, arrival.publication.attempt() == null ? arrival.receipt : arrival);
-            } else {
-                storeOnce(arrival, sequence, blocked);
-            }
-}, e -> {
-            if (!(e instanceof ShardStopped)) {
-                LOG.error("shard {} failed to store a message", shard.number(), e);
-            }
-            
-            deduplication.forget();
-            arrival.done(shard.journal().failure());
-});
+        shard.journal()
+                .attempt(
+                        () -> {
+                            fences.prepare();
+                            if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
+                                arrival.respond(NOT_LEADER);
+                            } else if (sequence == null) {
+                                write(
+                                        arrival,
+                                        arrival.publication.attempt() == null
+                                                ? arrival.receipt
+                                                : arrival);
+                            } else {
+                                storeOnce(arrival, sequence, blocked);
+                            }
+                        },
+                        e -> {
+                            if (!(e instanceof ShardStopped)) {
+                                LOG.error("shard {} failed to store a message", shard.number(), e);
+                            }
+
+                            deduplication.forget();
+                            arrival.done(shard.journal().failure());
+                        });
     }
 
     private void storeOnce(Arrival arrival, PublishSequence sequence, boolean blocked) {

@@ -20,8 +20,6 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.store.ShardStopped;
-import io.carillon.storage.StorageException;
 import io.carillon.topic.TopicSets;
 import java.util.List;
 import java.util.Objects;
@@ -152,33 +150,48 @@ public final class ReaderCommands {
             Predicate<Message> selected,
             CompletableFuture<Boolean> done) {
         DurableSession session = queue.session();
-shard.journal().attempt(() -> {shard.journal().requireRoom();
-            List<Queued> page =
-                    fromSeq >= endSeq || session.ended()
-                            ? List.of()
-                            : shard.queues()
-                                    .readSome(
-                                            session.row().session(),
-                                            fromSeq,
-                                            endSeq,
-                                            PAGE_ENTRIES,
-                                            PAGE_BYTES);
-            if (page.isEmpty()) {
-                scheduler.wake(queue.client());
-                LeaderSinks.whenDurable(shard, true, done);
-                return;
-            }
-            ClientEffects effects = new ClientEffects(shard, queue.client());
-            for (Queued entry : page) {
-                if (selected.test(Objects.requireNonNull(entry.message()))) {
-                    if (queue.dispatcher != null) {
-                        queue.dispatcher.discard(entry.seq());
-                    }
-                    session.outbox()
-                            .removePeeked(entry.seq(), entry.bytes(), QueueExit.PURGED, effects);
-                }
-            }
-            shard.later(() -> discardFrom(queue, page.getLast().seq() + 1, endSeq, selected, done));
-}, done::completeExceptionally);
+        shard.journal()
+                .attempt(
+                        () -> {
+                            shard.journal().requireRoom();
+                            List<Queued> page =
+                                    fromSeq >= endSeq || session.ended()
+                                            ? List.of()
+                                            : shard.queues()
+                                                    .readSome(
+                                                            session.row().session(),
+                                                            fromSeq,
+                                                            endSeq,
+                                                            PAGE_ENTRIES,
+                                                            PAGE_BYTES);
+                            if (page.isEmpty()) {
+                                scheduler.wake(queue.client());
+                                LeaderSinks.whenDurable(shard, true, done);
+                                return;
+                            }
+                            ClientEffects effects = new ClientEffects(shard, queue.client());
+                            for (Queued entry : page) {
+                                if (selected.test(Objects.requireNonNull(entry.message()))) {
+                                    if (queue.dispatcher != null) {
+                                        queue.dispatcher.discard(entry.seq());
+                                    }
+                                    session.outbox()
+                                            .removePeeked(
+                                                    entry.seq(),
+                                                    entry.bytes(),
+                                                    QueueExit.PURGED,
+                                                    effects);
+                                }
+                            }
+                            shard.later(
+                                    () ->
+                                            discardFrom(
+                                                    queue,
+                                                    page.getLast().seq() + 1,
+                                                    endSeq,
+                                                    selected,
+                                                    done));
+                        },
+                        done::completeExceptionally);
     }
 }

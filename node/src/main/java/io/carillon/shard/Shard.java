@@ -322,15 +322,22 @@ final class Shard implements ShardMachine<ShardRecord> {
             BiConsumer<Leadership, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         postWhenLoaded(
-                leader -> leader.context().journal().attempt(() -> task.accept(leader, answer), e -> answer.completeExceptionally(forCaller(leader, e))),
+                leader ->
+                        leader.context()
+                                .journal()
+                                .attempt(
+                                        () -> task.accept(leader, answer),
+                                        e -> answer.completeExceptionally(forCaller(leader, e))),
                 () -> answer.completeExceptionally(new NotLeader(site.number())));
         return answer;
     }
 
     /** During a leadership transfer the caller retries at the next leader. */
-private Exception forCaller(Leadership leader, RuntimeException e) { return e instanceof ShardStopped && leader.isLost() ? new NotLeader(site.number()) : e; }
+    private Exception forCaller(Leadership leader, RuntimeException e) {
+        return e instanceof ShardStopped && leader.isLost() ? new NotLeader(site.number()) : e;
+    }
 
-// The side of clients and the router.
+    // The side of clients and the router.
 
     /** Runs the first task on the shard's loop if this node leads, else the second. Any thread. */
     void post(Consumer<Leadership> ifLeader, Runnable otherwise) {

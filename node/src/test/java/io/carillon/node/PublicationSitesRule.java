@@ -27,7 +27,7 @@ final class PublicationSitesRule {
             case IMPORT_RETAINED -> List.of("ImportDecoder");
             case WILL_AT_CONNECT, WILL -> List.of("Wills");
             case DELAYED, PRESENCE -> List.of("ShardOutbox");
-            case SPARKPLUG -> List.of("Router");
+            case SPARKPLUG -> List.of("BirthCertificates");
             case SYS -> List.of("SysPublisher", "BridgeHostAdapter");
             case DEAD_LETTER_TOPIC -> List.of("DeadLetters");
             case HANDOVER -> List.of("HoldingQueue", "GroupMembership");

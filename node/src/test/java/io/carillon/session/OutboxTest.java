@@ -323,23 +323,29 @@ class OutboxTest {
             bench.offer("" + i, AT_LEAST_ONCE);
         }
         bench.packetsTaken = Integer.MAX_VALUE;
-assertEquals(List.of(), bench.pump(), "the drops are not durable yet");
-assertEquals(List.of("publish t=0 q1 #1 dup", "publish t=1 q1 #2 dup", "publish t=2 q1 #3 dup"),
+        assertEquals(List.of(), bench.pump(), "the drops are not durable yet");
+        assertEquals(
+                List.of("publish t=0 q1 #1 dup", "publish t=1 q1 #2 dup", "publish t=2 q1 #3 dup"),
                 bench.pump());
         assertEquals(
                 List.of("publish t=6 q1 #7", "publish t=7 q1 #8", "publish t=8 q1 #9"),
                 bench.acknowledge(new Puback(1), new Puback(2), new Puback(3)));
     }
 
-    @Test void anEarlyPubrecDoesNotOvertakeAHeldRetransmission() {
-bench = new SessionBench(new QueueLimits(2, 1_000, true, 1));
-bench.offer("0", EXACTLY_ONCE); bench.attach(1); bench.detach();
-bench.offer("dropped", EXACTLY_ONCE); bench.offer("2", EXACTLY_ONCE);
-assertEquals(List.of(), bench.attach(1));
-assertEquals(List.of("publish t=0 q2 #1 dup"), bench.acknowledge(new Pubrec(1)));
-}
+    @Test
+    void anEarlyPubrecDoesNotOvertakeAHeldRetransmission() {
+        bench = new SessionBench(new QueueLimits(2, 1_000, true, 1));
+        bench.offer("0", EXACTLY_ONCE);
+        bench.attach(1);
+        bench.detach();
+        bench.offer("dropped", EXACTLY_ONCE);
+        bench.offer("2", EXACTLY_ONCE);
+        assertEquals(List.of(), bench.attach(1));
+        assertEquals(List.of("publish t=0 q2 #1 dup"), bench.acknowledge(new Pubrec(1)));
+    }
 
-@Test void aFullQueueOfMessagesInFlightRefusesWhateverThePolicy() {
+    @Test
+    void aFullQueueOfMessagesInFlightRefusesWhateverThePolicy() {
         bench = new SessionBench(new QueueLimits(2, 1_000, true, 2));
         bench.attach(2);
         bench.offer("0", AT_LEAST_ONCE);

@@ -32,7 +32,7 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
     AppendRefused.@Nullable Reason refusal;
 
     int resignations;
-boolean replicated;
+    boolean replicated;
 
     /** It refuses all records after so many more. */
     long appendsLeft = Long.MAX_VALUE;
@@ -86,9 +86,13 @@ boolean replicated;
         resignations++;
     }
 
-    @Override public boolean hasOtherReplicas(ShardId shard) { return replicated; }
+    @Override
+    public boolean hasOtherReplicas(ShardId shard) {
+        return replicated;
+    }
 
-@Override public boolean congested() {
+    @Override
+    public boolean congested() {
         return false;
     }
 

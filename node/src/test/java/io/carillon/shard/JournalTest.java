@@ -1,9 +1,5 @@
 package io.carillon.shard;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.io.IOException;
-import io.carillon.storage.StorageException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -17,7 +13,11 @@ import io.carillon.record.ShardRecord.OriginForgotten;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.storage.StorageException;
 import io.carillon.timing.Durations;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,23 +49,38 @@ final class JournalTest {
         assertEquals(told, OutcomeCodes.peer(journal.failure()));
     }
 
-@ParameterizedTest
-@CsvSource({"true, corruption, true", "true, io, true", "true, row, false", "true, bug, false", "false, io, false"})
-void aFailedStepEndsTheLeadershipOnlyIfAnotherReplicaCanSucceed(boolean replicated, String cause, boolean resigns) {
-ManualClock clock = new ManualClock(0);
-ManualLoop loop = new ManualLoop("shard-0", clock);
-FickleLog log = new FickleLog(loop, new ManualLoop("log-0", clock));
-log.replicated = replicated;
-Journal journal = new Journal(new ShardId(0), log, loop, clock, new Epoch(1, 1), true, new Durations());
-RuntimeException failure = switch (cause) {
-case "corruption" -> StorageException.corruption(cause, null);
-case "io" -> new StorageException(cause, new IOException());
-case "row" -> new StorageException(cause, null);
-default -> new IllegalStateException(cause); };
-List<RuntimeException> handled = new ArrayList<>();
-journal.attempt(() -> { throw failure; }, handled::add);
-assertEquals(List.of(failure), handled);
-assertEquals(resigns ? 1 : 0, log.resignations);
-assertEquals(!resigns, journal.leads());
-}
+    @ParameterizedTest
+    @CsvSource({
+        "true, corruption, true",
+        "true, io, true",
+        "true, row, false",
+        "true, bug, false",
+        "false, io, false"
+    })
+    void aFailedStepEndsTheLeadershipOnlyIfAnotherReplicaCanSucceed(
+            boolean replicated, String cause, boolean resigns) {
+        ManualClock clock = new ManualClock(0);
+        ManualLoop loop = new ManualLoop("shard-0", clock);
+        FickleLog log = new FickleLog(loop, new ManualLoop("log-0", clock));
+        log.replicated = replicated;
+        Journal journal =
+                new Journal(
+                        new ShardId(0), log, loop, clock, new Epoch(1, 1), true, new Durations());
+        RuntimeException failure =
+                switch (cause) {
+                    case "corruption" -> StorageException.corruption(cause, null);
+                    case "io" -> new StorageException(cause, new IOException());
+                    case "row" -> new StorageException(cause, null);
+                    default -> new IllegalStateException(cause);
+                };
+        List<RuntimeException> handled = new ArrayList<>();
+        journal.attempt(
+                () -> {
+                    throw failure;
+                },
+                handled::add);
+        assertEquals(List.of(failure), handled);
+        assertEquals(resigns ? 1 : 0, log.resignations);
+        assertEquals(!resigns, journal.leads());
+    }
 }

@@ -25,9 +25,11 @@ public final class StorageException extends RuntimeException {
     }
 
     /** Corrupt files or an I/O error, as opposed to a row that no replica could decode. */
-public boolean isDiskFault() { return corruption || getCause() != null; }
+    public boolean isDiskFault() {
+        return corruption || getCause() != null;
+    }
 
-public boolean isCorruption() {
+    public boolean isCorruption() {
         return corruption;
     }
 }

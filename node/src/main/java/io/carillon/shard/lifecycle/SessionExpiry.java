@@ -6,7 +6,6 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.will.StoredWills;
-import io.carillon.storage.StorageException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +87,13 @@ final class SessionExpiry {
 
     /** What can't be read now is not forgotten. */
     private void tendAgain(Client client, long now) {
-shard.journal().attempt(() -> tend(client), e -> {
-            
-            deadlines.set(client.id, now + AGAIN_MILLIS);
-            throw e;
-});
+        shard.journal()
+                .attempt(
+                        () -> tend(client),
+                        e -> {
+                            deadlines.set(client.id, now + AGAIN_MILLIS);
+                            throw e;
+                        });
     }
 
     /** Does what is due for an offline client, and schedules the rest. */

@@ -1,6 +1,5 @@
 package io.carillon.shard.queue;
 
-import io.carillon.storage.StorageException;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
@@ -17,6 +16,7 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.will.StoredWills;
+import io.carillon.storage.StorageException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,39 +98,50 @@ public final class SendScheduler {
         for (Client client : now) {
             DurableSession session = client.session;
             if (session != null && client.isConnected()) {
-shard.journal().attempt(() -> send(client, session, nowMillis), e -> failed(client, e)); } } }
+                shard.journal()
+                        .attempt(() -> send(client, session, nowMillis), e -> failed(client, e));
+            }
+        }
+    }
 
-private void send(Client client, DurableSession session, long nowMillis) {
-                ClientEffects effects = new ClientEffects(shard, client);
-                session.outbox().sendQueued(nowMillis, effects);
-                effects.flush();
-                confirmPause(client, session);
-                if (shard.queues().isMemoryFull()) {
-                    forgetReadAhead();
-                }
-                tendWindow(session, effects, nowMillis);
-                if (session.outbox().needsPromptCommit()) {
-                    settle(client, session);
-                } else {
-                    shard.journal().defer(() -> settle(client, session));
-                }
-                client.requireSubscriber().updateStalled(shard);
-                resumeReplay(client);
+    private void send(Client client, DurableSession session, long nowMillis) {
+        ClientEffects effects = new ClientEffects(shard, client);
+        session.outbox().sendQueued(nowMillis, effects);
+        effects.flush();
+        confirmPause(client, session);
+        if (shard.queues().isMemoryFull()) {
+            forgetReadAhead();
+        }
+        tendWindow(session, effects, nowMillis);
+        if (session.outbox().needsPromptCommit()) {
+            settle(client, session);
+        } else {
+            shard.journal().defer(() -> settle(client, session));
+        }
+        client.requireSubscriber().updateStalled(shard);
+        resumeReplay(client);
     }
 
     /** Sends the messages before a position now, and the rest at the end of the turn. */
     void sendBefore(Client client, DurableSession session, long endSeq) {
-shard.journal().attempt(() -> {ClientEffects effects = new ClientEffects(shard, client);
-            session.outbox().sendBefore(endSeq, shard.clock().earliestMillis(), effects);
-            effects.flush();
-            wake(client);
-}, e -> {
-            failed(client, e);
-});
+        shard.journal()
+                .attempt(
+                        () -> {
+                            ClientEffects effects = new ClientEffects(shard, client);
+                            session.outbox()
+                                    .sendBefore(endSeq, shard.clock().earliestMillis(), effects);
+                            effects.flush();
+                            wake(client);
+                        },
+                        e -> {
+                            failed(client, e);
+                        });
     }
 
     private void failed(Client client, RuntimeException e) {
-        boolean lost = (e instanceof ShardStopped || e instanceof StorageException) && shard.journal().isLost();
+        boolean lost =
+                (e instanceof ShardStopped || e instanceof StorageException)
+                        && shard.journal().isLost();
         LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
         ClientChannel channel = client.channel;
         if (channel != null && !lost) {

@@ -24,7 +24,6 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.StateReader;
 import io.carillon.shard.store.StoredQueues;
-import io.carillon.storage.StorageException;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.Map;
@@ -173,8 +172,17 @@ public record ShardContext(
     /** What the log does not take any more is for the next leader, which finds what is stored. */
     public void whileLed(Runnable task) {
         if (journal.leads()) {
-            journal.attempt(task, e -> { if (!(e instanceof ShardStopped)) { throw e; }
-LOG.info("shard {}: deferring a write to the next leader: {}", number, e.getMessage()); });
+            journal.attempt(
+                    task,
+                    e -> {
+                        if (!(e instanceof ShardStopped)) {
+                            throw e;
+                        }
+                        LOG.info(
+                                "shard {}: deferring a write to the next leader: {}",
+                                number,
+                                e.getMessage());
+                    });
         }
     }
 

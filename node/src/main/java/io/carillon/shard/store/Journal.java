@@ -1,6 +1,5 @@
 package io.carillon.shard.store;
 
-import java.util.function.Consumer;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 
 import io.carillon.cluster.Epoch;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -284,17 +284,29 @@ public final class Journal {
         stop();
     }
 
-
-/**
- * Runs a step that may fail halfway. If this node's disk is the cause, the open record and the leadership's memory are
- * discarded, and another replica leads. Other failures would recur there, so the handler fails only the step's client.
- */
-public void attempt(Runnable step, Consumer<RuntimeException> onFailure) {
-try { step.run(); } catch (RuntimeException e) {
-if (e instanceof StorageException storage && storage.isDiskFault() && leads() && log.hasOtherReplicas(shard)) {
-log.resign(shard, storage.isCorruption() ? "its data is corrupt" : "its disk has an I/O error");
-lose(); }
-onFailure.accept(e); } }
+    /**
+     * Runs a step that may fail halfway. If this node's disk is the cause, the open record and the
+     * leadership's memory are discarded, and another replica leads. Other failures would recur
+     * there, so the handler fails only the step's client.
+     */
+    public void attempt(Runnable step, Consumer<RuntimeException> onFailure) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            if (e instanceof StorageException storage
+                    && storage.isDiskFault()
+                    && leads()
+                    && log.hasOtherReplicas(shard)) {
+                log.resign(
+                        shard,
+                        storage.isCorruption()
+                                ? "its data is corrupt"
+                                : "its disk has an I/O error");
+                lose();
+            }
+            onFailure.accept(e);
+        }
+    }
 
     /** No records are taken for a while, and another node may lead then. What was taken goes on. */
     public void pause() {

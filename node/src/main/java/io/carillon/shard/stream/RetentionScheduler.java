@@ -1,8 +1,7 @@
 package io.carillon.shard.stream;
 
-import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.storage.StorageException;
+import io.carillon.shard.store.ShardStopped;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.client.StreamClient;
@@ -127,14 +126,22 @@ final class RetentionScheduler {
 
     private void run(PartitionId id, Progress own) {
         own.running = false;
-shard.journal().attempt(() -> {if (shard.journal().takesMore() && step(id, own)) {
-                own.running = true;
-                shard.onceStored(() -> run(id, own));
-            }
-}, e -> {
-            if (!(e instanceof ShardStopped) && errors.isDue()) { LOG.error("cannot apply retention to {}, will retry; check the disk", id, e);
-            }
-});
+        shard.journal()
+                .attempt(
+                        () -> {
+                            if (shard.journal().takesMore() && step(id, own)) {
+                                own.running = true;
+                                shard.onceStored(() -> run(id, own));
+                            }
+                        },
+                        e -> {
+                            if (!(e instanceof ShardStopped) && errors.isDue()) {
+                                LOG.error(
+                                        "cannot apply retention to {}, will retry; check the disk",
+                                        id,
+                                        e);
+                            }
+                        });
     }
 
     /** Returns whether more work is due before the next tick. */

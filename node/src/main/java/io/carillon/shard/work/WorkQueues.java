@@ -82,15 +82,26 @@ public final class WorkQueues {
     }
 
     private void tick(WorkQueueSpec spec, Partition partition) {
-shard.journal().attempt(() -> {WorkQueue queue = reconcile(spec, partition);
-            if (queue != null) {
-                queue.tick();
-                shard.metrics().workQueuePartitions.put(partition.queueId(), queue.status());
-            }
-}, e -> {
-            if (!(e instanceof ShardStopped || e instanceof StorageException)) { throw e; }
-LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
-});
+        shard.journal()
+                .attempt(
+                        () -> {
+                            WorkQueue queue = reconcile(spec, partition);
+                            if (queue != null) {
+                                queue.tick();
+                                shard.metrics()
+                                        .workQueuePartitions
+                                        .put(partition.queueId(), queue.status());
+                            }
+                        },
+                        e -> {
+                            if (!(e instanceof ShardStopped || e instanceof StorageException)) {
+                                throw e;
+                            }
+                            LOG.warn(
+                                    "work queue {} is unavailable: {}; retrying",
+                                    spec.name(),
+                                    e.getMessage());
+                        });
     }
 
     /**
