@@ -50,6 +50,12 @@ public final class ReaderCommands {
      * loses nothing.
      */
     public CompletableFuture<Integer> seek(String clientId, String stream, StreamCursor target) {
+        return seek(clientId, stream, target, _ -> false);
+    }
+
+    /** The same, but it keeps the selected messages that were read ahead. */
+    public CompletableFuture<Integer> seek(
+            String clientId, String stream, StreamCursor target, Predicate<Stamp> kept) {
         shard.journal().requireRoom();
         Client client = sessions.find(clientId);
         if (client == null || client.session == null) {
@@ -59,14 +65,18 @@ public final class ReaderCommands {
         List<String> filters = prefetched.filters();
         Predicate<Message> stale =
                 prefetched
-                        .all()
-                        .and(
-                                message -> {
-                                    StreamOrigin origin = Prefetched.originOf(message);
-                                    return origin == null || !origin.isReplayed();
-                                });
-        filters.forEach(each -> move(client, each, target));
+                        .all(shard.settings().features().streams())
+                        .and(message -> !survivesSeek(message, kept));
+        // For a past time, the offsets are exact.
+        StreamCursor cursor = target.sinceMillis() <= shard.now() ? target.withoutTime() : target;
+        filters.forEach(each -> move(client, each, cursor));
         return discard(client, stale).thenApply(_ -> filters.size());
+    }
+
+    private static boolean survivesSeek(Message message, Predicate<Stamp> kept) {
+        Stamp stamp = Stamp.of(message);
+        StreamOrigin origin = stamp == null ? null : stamp.origin();
+        return (origin != null && origin.isReplayed()) || (stamp != null && kept.test(stamp));
     }
 
     /**
@@ -88,7 +98,7 @@ public final class ReaderCommands {
         return discard(
                 client,
                 new Prefetched(client.session, stream)
-                        .all()
+                        .all(shard.settings().features().streams())
                         .and(
                                 message ->
                                         TopicSets.matches(

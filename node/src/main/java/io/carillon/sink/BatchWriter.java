@@ -8,8 +8,10 @@ import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,6 +27,8 @@ final class BatchWriter {
         }
     }
 
+    private static final int BAD_TOPICS_MAX = 1_024;
+
     private final Backlog backlog;
     private final BatchLimit limit;
     private final Diagnosis diagnosis;
@@ -38,6 +42,15 @@ final class BatchWriter {
 
     /** A batch is then screened first, which saves the write that would fail. */
     private boolean expectsRejections;
+
+    /** Whether the target has refused this batch without naming a message. */
+    private boolean bisecting;
+
+    /**
+     * Topics whose last message was rejected. A faulty device repeats itself, so bisection cuts
+     * there.
+     */
+    private final SequencedSet<String> badTopics = new LinkedHashSet<>();
 
     BatchWriter(Backlog backlog, int batchMax, LongSupplier nanoTime) {
         this.backlog = backlog;
@@ -66,6 +79,7 @@ final class BatchWriter {
     private Optional<Stall> writeParts(SinkTarget target, List<SinkMessage> messages)
             throws IOException, QueueLost, InterruptedException {
         push(messages);
+        bisecting = false;
         mayScreen = true;
         boolean screenFirst = expectsRejections && target.isTransactional();
         expectsRejections = false;
@@ -85,6 +99,7 @@ final class BatchWriter {
                     case Diagnosis.Retry _ -> push(part);
                     case Diagnosis.Reject _ -> {
                         mayScreen = true;
+                        rememberTopic(part.getFirst());
                         proceedIf(
                                 backlog.reject(
                                         List.of(
@@ -103,8 +118,20 @@ final class BatchWriter {
     private List<SinkMessage> nextPart() {
         List<SinkMessage> next = parts.pop();
         int size = diagnosis.suspects(next.getFirst()) ? 1 : Math.min(next.size(), limit.get());
+        for (int i = 0; bisecting && i < size; i++) {
+            if (badTopics.contains(next.get(i).topic().name())) {
+                size = Math.max(1, i);
+            }
+        }
         push(next.subList(size, next.size()));
         return next.subList(0, size);
+    }
+
+    private void rememberTopic(SinkMessage rejected) {
+        badTopics.addLast(rejected.topic().name());
+        if (badTopics.size() > BAD_TOPICS_MAX) {
+            badTopics.removeFirst();
+        }
     }
 
     private void push(List<SinkMessage> part) {
@@ -135,6 +162,7 @@ final class BatchWriter {
         SinkMessage culprit =
                 (screening.refused().isEmpty() ? refusal : screening.refused().getFirst())
                         .culprit();
+        bisecting = culprit == null;
         int from = culprit == null ? part.size() / 2 : part.indexOf(culprit);
         int to = culprit == null ? from : from + 1;
         push(part.subList(to, part.size()));
@@ -181,6 +209,9 @@ final class BatchWriter {
     }
 
     private void accepted(List<SinkMessage> part) throws QueueLost, InterruptedException {
+        if (!badTopics.isEmpty()) {
+            part.forEach(each -> badTopics.remove(each.topic().name()));
+        }
         diagnosis.accepted(part.getLast());
         proceedIf(backlog.delivered(part));
     }

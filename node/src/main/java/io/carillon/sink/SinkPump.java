@@ -2,15 +2,18 @@ package io.carillon.sink;
 
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.record.Queued;
+import io.carillon.record.StreamOrigin;
 import io.carillon.remote.BackOff;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.api.Timelines;
 import io.carillon.sink.api.RetryLater;
 import io.carillon.sink.api.Screening;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,7 +208,11 @@ final class SinkPump {
     private List<SinkMessage> unwritten(SinkTarget target, List<SinkMessage> messages)
             throws IOException, QueueLost, InterruptedException {
         TargetProgress stored = progress;
-        if (stored == null || messages.stream().noneMatch(stored::passedAfterBackup)) {
+        if (stored == null) {
+            warnOfRepeats(messages);
+            return messages;
+        }
+        if (messages.stream().noneMatch(stored::passedAfterBackup)) {
             return messages;
         }
         if (!loggedRestore) {
@@ -222,6 +229,25 @@ final class SinkPump {
                 session, screening.refused().stream().map(DeadLetters.Rejected::of).toList());
         remove(screening.others(passed));
         return messages.stream().filter(each -> !stored.passedAfterBackup(each)).toList();
+    }
+
+    /** A target without a position cannot say what it got after a backup. */
+    private void warnOfRepeats(List<SinkMessage> messages) throws QueueLost, InterruptedException {
+        if (loggedRestore || messages.isEmpty()) {
+            return;
+        }
+        loggedRestore = true;
+        Timelines timelines = sink.await(queues.timelines(session));
+        SinkMessage oldest = messages.getFirst();
+        StreamOrigin origin = oldest.stamp().origin();
+        if (timelines.ofSeq(oldest.queued().seq()) != timelines.current()
+                || (origin != null && timelines.ofOffset(origin.offset()) != timelines.current())) {
+            LOG.warn(
+                    "sink {}: {} was restored from a backup, and its target stores no position; messages from {} on may arrive again, with the same IDs",
+                    sink.name(),
+                    session.clientId(),
+                    Instant.ofEpochMilli(oldest.stamp().millis()));
+        }
     }
 
     private boolean remove(List<SinkMessage> messages) throws QueueLost, InterruptedException {

@@ -53,7 +53,7 @@ final class BatchWriterTest {
 
     private void publish(int count) {
         for (int i = 0; i < count; i++, nextSeq++) {
-            Message message = Message.of(Topic.of("a"), new byte[0]);
+            Message message = Message.of(Topic.of("a/" + nextSeq % 100), new byte[0]);
             queue.put(
                     nextSeq,
                     new SinkMessage(
@@ -131,6 +131,16 @@ final class BatchWriterTest {
         }
         assertSorted();
         assertEquals(1 + 2 * 4, attempts);
+    }
+
+    @Test
+    void aFaultyDeviceIsBisectedOnlyOnce() throws Exception {
+        transactional = false;
+        refuses = seq -> seq % 100 == 7;
+        publish(5_000);
+        runSeconds(1);
+        assertSorted();
+        assertTrue(attempts <= 3 * 50 + 30, attempts + " attempts");
     }
 
     @Test

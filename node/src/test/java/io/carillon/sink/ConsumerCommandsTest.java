@@ -69,6 +69,36 @@ final class ConsumerCommandsTest {
     }
 
     @Test
+    void seekAndEraseSpareWhatTheStreamCannotReplace() throws Exception {
+        start("unused");
+        expect("Created", "stream create other --set=filter=dev/# --wait");
+        expect(
+                "Created",
+                "sink create moved --set=topics="
+                        + SOURCE
+                        + " --set=http.url="
+                        + web.url()
+                        + " --wait");
+        expect("paused", "sink pause moved");
+        publish("dev/", 3);
+        node.awaitCtl("paused +3 ", "sink", "list");
+
+        expect("Deleted", "stream delete s --force");
+        expect("Created", "stream create s --set=filter=dev/# --wait");
+        expect("Moved", "stream seek s $sink/moved --to=earliest --yes");
+        expect("paused +3 ", "sink list");
+        expect("Moved", "stream seek s $sink/moved --to=latest --yes");
+        expect("paused +0 ", "sink list");
+
+        publish("dev/", 2);
+        node.awaitCtl("paused +2 ", "sink", "list");
+        expect("moved", "sink update moved --set=topics=$stream/other@latest/# --wait");
+        expect("Moved", "stream seek other $sink/moved --to=latest --yes");
+        expect("5", "stream erase other --filter=# --yes");
+        expect("paused +2 ", "sink list");
+    }
+
+    @Test
     void aReplayWritesTheSamePoints() throws Exception {
         start(SOURCE, "sinks.web.http.format=influx");
         node.publish("dev/1", "21");

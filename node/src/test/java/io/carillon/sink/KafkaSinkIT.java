@@ -137,6 +137,17 @@ final class KafkaSinkIT {
         assertEquals(List.of("good"), values("present", 1));
         assertEquals(70, node.deadLetters(70).size());
 
+        try (DirectTarget target =
+                new DirectTarget(
+                        "kafka.servers=" + kafka.address(),
+                        "kafka.topic=${payload}",
+                        "timeout=3s")) {
+            assertThrows(RecordRefused.class, () -> target.write("absent"));
+            assertEquals(
+                    List.of("absent", "absent"),
+                    target.screen("absent", "present", "absent", "present"));
+        }
+
         kafka.create("absent", Map.of());
         node.publish("m/absent", "late");
         assertEquals(List.of("late"), values("absent", 1));

@@ -22,6 +22,7 @@ import io.carillon.mqtt.packet.StreamFilter;
 import io.carillon.mqtt.packet.StreamOffset;
 import io.carillon.mqtt.packet.StreamPosition;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Stamp;
 import io.carillon.record.StreamCursor;
 import io.carillon.shard.ReaderCommands;
 import io.carillon.shard.Shards;
@@ -30,9 +31,12 @@ import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReaderLag;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.replay.SoleCopies;
 import io.carillon.shard.replay.StreamStart;
 import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamRead;
 import io.carillon.stream.StreamSpec;
+import io.carillon.stream.StreamStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -228,13 +232,13 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
             return cursor;
         }
         try {
-            return StreamStart.at(
-                    stream.id(),
-                    start.millis(),
+            long[] offsets =
                     catalog.store()
                             .resolve(stream.id(), TopicFilter.of("#"), start.millis())
-                            .join(),
-                    nowMillis);
+                            .join();
+            // Only the time places the messages that a consumer has and the stream has lost.
+            long since = start.millis() == StreamStore.LATEST ? 0 : Math.max(1, start.millis());
+            return new StreamCursor(stream.id().key(), since, offsets, 0);
         } catch (CompletionException e) {
             throw new Refused(
                     Code.UNAVAILABLE,
@@ -269,13 +273,33 @@ record StreamReaderCalls(StreamCatalog catalog, Connectors connectors, NodeFanOu
                 new StreamCursor(
                         position.stream(), request.getSinceMillis(), position.offsets(), 0);
         String id = request.getClientId();
+        Predicate<Stamp> kept = soleCopies(shards, id, request.getStream(), target);
         return SeekStreamReaderResponse.newBuilder()
                 .setSubscriptions(
                         onLeader(
                                 shards,
                                 id,
-                                readers -> readers.seek(id, request.getStream(), target)))
+                                readers -> readers.seek(id, request.getStream(), target, kept)))
                 .build();
+    }
+
+    private static Predicate<Stamp> soleCopies(
+            Shards shards, String clientId, String name, StreamCursor target) throws Refused {
+        List<String> sources =
+                Await.answer(
+                        shards.admin(
+                                clientId, leader -> leader.readers().commands().sources(clientId)));
+        StreamCatalog catalog = shards.features().streams();
+        StreamSpec stream = catalog.find(name);
+        if (stream == null || !sources.contains(name)) {
+            return _ -> false;
+        }
+        long[] head = Await.answer(catalog.store().resolve(stream.id(), TopicFilter.of("#"), 0));
+        StreamRead all = StreamRead.of(stream.layout(), TopicFilter.of(stream.filter()));
+        return new SoleCopies(
+                target,
+                new StreamCursor(stream.id().key(), 0, head, 0),
+                Await.answer(catalog.store().lag(all)).oldestMillis());
     }
 
     private static <T> T onLeader(

@@ -7,6 +7,8 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Stamp;
 import io.carillon.record.StreamOrigin;
 import io.carillon.session.DurableSession;
+import io.carillon.stream.StreamCatalog;
+import io.carillon.stream.StreamSpec;
 import io.carillon.topic.TopicSets;
 import java.util.List;
 import java.util.Objects;
@@ -22,9 +24,23 @@ public record Prefetched(DurableSession session, String stream) {
                 .toList();
     }
 
-    /** Selects what any of those filters has read. */
-    public Predicate<Message> all() {
-        return filters().stream().map(this::readBy).reduce(_ -> false, Predicate::or);
+    /** Selects what any of those filters has read, but not the backlog from a former source. */
+    public Predicate<Message> all(StreamCatalog catalog) {
+        StreamSpec own = catalog.find(stream);
+        return filters().stream()
+                .map(this::readBy)
+                .reduce(_ -> false, Predicate::or)
+                .and(message -> own != null && isFrom(own, message, catalog));
+    }
+
+    /** The topic decides for a message without an origin, or from a deleted stream. */
+    private static boolean isFrom(StreamSpec own, Message message, StreamCatalog catalog) {
+        StreamOrigin origin = originOf(message);
+        if (origin != null
+                && catalog.all().stream().anyMatch(each -> each.id().key() == origin.stream())) {
+            return origin.stream() == own.id().key();
+        }
+        return own.matches(StreamFilter.original(message.topic()));
     }
 
     /** Selects what that filter has read, or one that it replaced. */

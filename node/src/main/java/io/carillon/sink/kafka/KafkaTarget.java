@@ -13,10 +13,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.regex.MatchResult;
@@ -108,8 +111,34 @@ public final class KafkaTarget implements SinkTarget {
     }
 
     @Override
-    public Screening screen(List<SinkMessage> messages) {
+    public Screening screen(List<SinkMessage> messages) throws IOException {
+        SequencedMap<SinkMessage, String> topics = new LinkedHashMap<>();
+        Screening local =
+                Screening.locally(messages, each -> topics.put(each, records.of(each).topic()));
+        try {
+            Set<String> absent = missing.stillMissing(topics.values());
+            if (absent.isEmpty()) {
+                return local;
+            }
+            Screening all = Screening.locally(messages, each -> requireTopic(each, absent));
+            topics.values().removeAll(absent);
+            boolean witnessed = !topics.isEmpty() && missing.exists(topics.lastEntry().getValue());
+            return witnessed ? new Screening(all.refused(), Screening.Rest.ACCEPTED) : all;
+        } catch (InterruptedException e) {
+            throw failure(config, setup, e);
+        }
+    }
+
+    @Override
+    public Screening screenWritten(List<SinkMessage> messages) {
         return Screening.locally(messages, records::of);
+    }
+
+    private void requireTopic(SinkMessage message, Set<String> absent) throws RecordRefused {
+        String topic = records.of(message).topic();
+        if (absent.contains(topic)) {
+            throw missingTopic(topic, message);
+        }
     }
 
     @Override

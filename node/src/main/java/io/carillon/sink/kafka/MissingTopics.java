@@ -1,9 +1,12 @@
 package io.carillon.sink.kafka;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -32,20 +35,43 @@ final class MissingTopics implements AutoCloseable {
     }
 
     boolean isStillMissing(String topic) throws InterruptedException {
-        if (topics.isEmpty() || !topics.contains(topic)) {
+        return topics.contains(topic) && !stillMissing(List.of(topic)).isEmpty();
+    }
+
+    /** Those of the names that were missing and still are, in one request. */
+    Set<String> stillMissing(Collection<String> names) throws InterruptedException {
+        List<String> suspects = names.stream().filter(topics::contains).distinct().toList();
+        if (suspects.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> absent = new HashSet<>();
+        for (var each : admin().describeTopics(suspects).topicNameValues().entrySet()) {
+            try {
+                each.getValue().get();
+                topics.remove(each.getKey());
+            } catch (ExecutionException e) {
+                // The producer runs into any other error too, and reports it.
+                if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                    absent.add(each.getKey());
+                }
+            }
+        }
+        return absent;
+    }
+
+    boolean exists(String topic) throws InterruptedException {
+        try {
+            return admin().describeTopics(List.of(topic)).allTopicNames().get().containsKey(topic);
+        } catch (ExecutionException _) {
             return false;
         }
+    }
+
+    private Admin admin() {
         if (admin == null) {
             admin = Admin.create(settings.admin());
         }
-        try {
-            admin.describeTopics(List.of(topic)).allTopicNames().get();
-        } catch (ExecutionException e) {
-            // The producer runs into any other error too, and reports it.
-            return e.getCause() instanceof UnknownTopicOrPartitionException;
-        }
-        topics.remove(topic);
-        return false;
+        return admin;
     }
 
     @Override

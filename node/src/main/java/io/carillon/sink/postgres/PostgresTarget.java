@@ -92,7 +92,7 @@ public final class PostgresTarget implements SinkTarget {
                 database.commit(
                         "SELECT queue, next FROM "
                                 + tables.positions()
-                                + " WHERE starts_with(queue, ?)",
+                                + " WHERE strpos(queue, ?) = 1",
                         prefix)) {
             offsets.put(row.get(0).substring(prefix.length()), Long.parseLong(row.get(1)));
         }
