@@ -1,5 +1,6 @@
 package io.carillon.simulation.matrix;
 
+import java.io.ByteArrayOutputStream;
 import io.carillon.auth.Access;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
@@ -51,7 +52,14 @@ public final class Wire implements SimSocket.Listener {
         socket.send(codec.encode(packet));
     }
 
-    public @Nullable Packet read() {
+    /** In one write. */
+public void sendAll(List<? extends Packet> packets) {
+ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+packets.forEach(packet -> bytes.writeBytes(codec.encode(packet)));
+socket.send(bytes.toByteArray());
+}
+
+public @Nullable Packet read() {
         return incoming.poll();
     }
 

@@ -185,7 +185,7 @@ public final class SimDisk {
     Store open() {
         opened++;
         scheduleScrub();
-        return new SimStore(data, this);
+        return new SimStore(data, this, world.work);
     }
 
     boolean isNew() {

@@ -70,8 +70,7 @@ final class SimLoop implements OwnedLoop {
             throw new RejectedExecutionException("loop " + name + " has stopped");
         }
         queue.add(task);
-        if (!inside) {
-            wake();
+        if (!inside) { world.work.wakeUps += awake ? 0 : 1; wake();
         }
     }
 
@@ -115,8 +114,7 @@ final class SimLoop implements OwnedLoop {
             world.in(blocked, resume);
             return;
         }
-        awake = false;
-        turn();
+        awake = false; long allocated = world.work.threadAllocation(); turn(); world.work.allocatedBytes += world.work.threadAllocation() - allocated;
     }
 
     /** Returns false if it had nothing to do, or is running already. */

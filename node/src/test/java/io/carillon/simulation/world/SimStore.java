@@ -8,18 +8,18 @@ import io.carillon.storage.memory.MemoryStore;
 import org.jspecify.annotations.Nullable;
 
 /** A store that fails as RocksDB does on a full or corrupt disk. */
-record SimStore(MemoryStore data, SimDisk disk) implements Store {
+record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Store {
     @Override
     public void write(Batch batch) {
         if (batch.sizeBytes() > disk.freeBytes()) {
             data.failNextWrite("the store can't write: the disk is full (No space left on device)");
         }
-        data.write(batch);
+        work.storeWrites++; data.write(batch);
     }
 
     @Override
     public byte @Nullable [] get(Space space, byte[] key) {
-        byte[] value = data.get(space, key);
+        work.storeReads++; byte[] value = data.get(space, key);
         if (value != null) {
             disk.checkReadable(space, key, value);
         }
@@ -28,7 +28,7 @@ record SimStore(MemoryStore data, SimDisk disk) implements Store {
 
     @Override
     public Cursor cursor(Space space, byte[] from, byte[] to) {
-        Cursor rows = data.cursor(space, from, to);
+        work.storeReads++; Cursor rows = data.cursor(space, from, to);
         return disk.isCorrupt() ? new CheckedCursor(rows, space, disk) : rows;
     }
 
@@ -40,7 +40,7 @@ record SimStore(MemoryStore data, SimDisk disk) implements Store {
     @Override
     public void sync() {
         disk.beforeSync();
-        data.sync();
+        work.syncs++; data.sync();
     }
 
     @Override

@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 public class World {
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
-    private final Random random;
+    public final WorkCounts work = new WorkCounts();
+
+private final Random random;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
 
     /** The loops that have work now. */

@@ -1,0 +1,124 @@
+package io.carillon.simulation.cost;
+
+import java.nio.file.Files;
+import java.util.Arrays;
+import io.carillon.generated.GeneratedFile;
+import org.junit.jupiter.api.Test;
+import java.util.function.ToLongFunction;
+import io.netty.util.ResourceLeakDetector;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.parallel.Isolated;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterEach;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Fails if an operation causes clearly more work than the recorded counts. */
+@Isolated("turns Netty's leak detection off")
+final class CostBudgetTest {
+    private static final int WARM_UP_ROUNDS = 20;
+    private static final int ROUNDS = 100;
+
+    /** No multiple of a heartbeat, and long enough for a round's deferred work. */
+    private static final int ROUND_MILLIS = 310;
+
+    private static final double GROWTH_MAX = 1.1;
+
+    /** The slack is per round. It covers another schedule, which any change to the broker causes. */
+    private record Unit(String name, double slack, ToLongFunction<CostBench> counter) {}
+
+    private static final List<Unit> UNITS = List.of(
+        new Unit("allocated bytes", 2_000, bench -> bench.world.work.allocatedBytes),
+        new Unit("wake-ups", 2, bench -> bench.world.work.wakeUps),
+        new Unit("store reads", 0.3, bench -> bench.world.work.storeReads),
+        new Unit("store writes", 0.3, bench -> bench.world.work.storeWrites),
+        new Unit("syncs", 0.3, bench -> bench.world.work.syncs),
+        new Unit("log entries", 0.3, CostBudgetTest::logEntries),
+        new Unit("link messages", 0.5, bench -> bench.world.work.linkMessages),
+        new Unit("link frames", 1, bench -> bench.world.work.linkFrames));
+
+    private final GeneratedFile file = GeneratedFile.of(getClass(), "benchmarks/results/costs.md");
+    private final ResourceLeakDetector.Level leakDetection = ResourceLeakDetector.getLevel();
+    private final List<String> excesses = new ArrayList<>();
+    private final StringBuilder page = new StringBuilder("""
+        <!-- Written by CostBudgetTest. -->
+        The work of all nodes per operation, counted in the simulator. See the [method](../README.md#cost-budgets).
+
+        | operation | nodes | %s |
+        |---|--:|%s
+        """.formatted(String.join(" | ", UNITS.stream().map(Unit::name).toList()), "--:|".repeat(UNITS.size())));
+
+    @AfterEach
+    void restoreLeakDetection() {
+        ResourceLeakDetector.setLevel(leakDetection);
+    }
+
+    @Test
+    void noOperationExceedsItsBudget() throws IOException {
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+        measure(1);
+        measure(3);
+        if (file.writes()) {
+            file.assertText(page.toString());
+        }
+        assertTrue(excesses.isEmpty(), () -> "%s\nIf the work is needed, record it in %s with\n  %s".formatted(String.join("\n", excesses), file.name(), file.command()));
+    }
+
+    private void measure(int nodes) throws IOException {
+        for (Operation operation : Operation.values()) {
+            CostBench bench = new CostBench(nodes);
+            bench.world.work.countsAllocation = true;
+            Runnable round = operation.prepare(bench);
+            count(bench, round, WARM_UP_ROUNDS);
+            double[] counts = count(bench, round, ROUNDS);
+            bench.world.pass(2_000);
+            double[] idle = count(bench, () -> {}, ROUNDS);
+            Arrays.setAll(counts, i -> Math.max(0, counts[i] - idle[i]) / operation.perRound);
+
+            String row = "| %s | %d |".formatted(operation.name().toLowerCase(Locale.ROOT).replace('_', ' '), nodes);
+            page.append(row);
+            Arrays.stream(counts).forEach(each -> page.append(' ').append(format(each)).append(" |"));
+            page.append('\n');
+            if (!file.writes()) {
+                compare(row, counts, (double) nodes / operation.perRound);
+            }
+        }
+    }
+
+    private void compare(String row, double[] counts, double slackFactor) throws IOException {
+        String line = Files.readAllLines(file.path()).stream().filter(each -> each.startsWith(row)).findFirst().orElse(row + " 0 |".repeat(counts.length));
+        String[] cells = line.substring(row.length()).split("\\|", -1);
+        for (int i = 0; i < counts.length; i++) {
+            double recorded = Double.parseDouble(cells[i]);
+            if (counts[i] > recorded * GROWTH_MAX + UNITS.get(i).slack() * slackFactor) {
+                excesses.add("%s %s rose from %s to %s".formatted(row, UNITS.get(i).name(), format(recorded), format(counts[i])));
+            }
+        }
+    }
+
+    /** The average of a round, by unit. */
+    private static double[] count(CostBench bench, Runnable round, int rounds) {
+        double[] before = totals(bench);
+        long start = bench.world.now();
+        for (long i = 1; i <= rounds; i++) {
+            round.run();
+            bench.world.pass(Math.max(0, start + i * ROUND_MILLIS - bench.world.now()));
+        }
+        double[] after = totals(bench);
+        Arrays.setAll(after, i -> (after[i] - before[i]) / rounds);
+        return after;
+    }
+
+    private static double[] totals(CostBench bench) {
+        return UNITS.stream().mapToDouble(unit -> (double) unit.counter().applyAsLong(bench)).toArray();
+    }
+
+    private static long logEntries(CostBench bench) {
+        return bench.cluster.nodes().stream().mapToLong(node -> node.raft() == null ? 0 : node.raft().stats().committedEntries()).sum();
+    }
+
+    private static String format(double count) {
+        return String.format(Locale.ROOT, count < 100 ? "%.2f" : "%.0f", count);
+    }
+}

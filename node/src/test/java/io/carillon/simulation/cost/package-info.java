@@ -1,0 +1,2 @@
+/** Budgets for the work that common operations cause. */
+package io.carillon.simulation.cost;
