@@ -485,8 +485,8 @@ mqtt:
   #outboundTopicAliasMax: 32
   # Time limit for storing a message; on timeout it is not acknowledged
   #publishTimeout: 30s
-  # On a busy node, how long a QoS 1 message of an otherwise idle client may wait to be stored with others; 0ms costs more CPU
-  #batchInterval: 20ms
+  # How long a QoS 1 message of an otherwise idle client may wait to be stored with others; 20ms saves CPU and disk syncs
+  #batchInterval: 0
   publishRate:
     # Publish rate limit in messages per second per client, enforced by backpressure
     #messages: off
@@ -588,7 +588,7 @@ storage:
   #backupDir: /var/backups/carillon # example
   # Start despite a corrupt write-ahead log, discarding everything after the corruption; set it for one start only
   #salvage: false
-  # Bytes per second that the node reads to find corrupt table files early; 0 turns that off
+  # Bytes per second that the node reads to verify new table files, and all of them daily; 0 turns that off
   #scrubRate: 2MiB
 
 # Clustering and replication.

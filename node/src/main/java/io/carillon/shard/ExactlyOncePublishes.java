@@ -163,8 +163,8 @@ final class ExactlyOncePublishes {
             shard.journal().whenDurable(route);
             return;
         }
-        if (!selection.isEmpty()) {
-            shard.journal().flush(); // no crash keeps the delivery and loses the choice
+        shard.journal().shareNextCommit(); // or the receivers would wait behind its sync
+if (!selection.isEmpty()) { shard.journal().flush(); // no crash keeps the delivery and loses the choice
         }
         route.run();
     }
@@ -173,8 +173,7 @@ final class ExactlyOncePublishes {
             Client client,
             DurableSession session,
             Inbound.Exchange exchange,
-            PublishOutcome outcome) {
-        if (session.ended()) {
+            PublishOutcome outcome) { shard.journal().requestCommit(); if (session.ended()) {
             return;
         }
         ClientEffects effects = new ClientEffects(shard, client);

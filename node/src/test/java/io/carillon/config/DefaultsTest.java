@@ -108,7 +108,7 @@ final class DefaultsTest {
             log.format TEXT
             log.level INFO
             mqtt.allowEmptyClientId true
-            mqtt.batchInterval 20
+            mqtt.batchInterval 0
             mqtt.clientIdMaxBytes 1024
             mqtt.connectTimeout 10000
             mqtt.connectionRate.burst 100

@@ -164,7 +164,12 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     @Override
-    public boolean congested() {
+public void flushWithoutCommit(ShardId shard) { shardLog(shard).writeWithoutCommit(); }
+
+@Override
+public void requestCommit(ShardId shard) { requestSync(shardLog(shard).loop()); }
+
+@Override public boolean congested() {
         return uncommittedBytes.get() >= settings.congestedBytes() || store.isStalled();
     }
 
@@ -239,9 +244,12 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /** A shard log has written a batch. On its loop. */
-    void wrote(Loop loop, long bytes) {
+    void wrote(long bytes) {
         uncommittedBytes.addAndGet(bytes);
-        disk.wrote();
+        disk.wrote(); }
+
+/** On that loop. */
+void requestSync(Loop loop) {
         if (!awaitsDisk()
                 || !commitRequested.compareAndSet(false, true)
                 || pacer.postpone(committer, this::commit)) {

@@ -84,7 +84,9 @@ final class ShardLog<R> {
      *
      * @throws io.carillon.storage.StorageException if the store has failed; all shards are told
      */
-    void write() {
+    void write() { if (openRecords > 0) { writeWithoutCommit(); log.requestSync(loop); } }
+
+void writeWithoutCommit() {
         if (openRecords == 0) {
             return;
         }
@@ -97,7 +99,7 @@ final class ShardLog<R> {
         }
         written = new Progress(written.records() + openRecords, written.bytes() + bytes);
         openRecords = 0;
-        log.wrote(loop, bytes);
+        log.wrote(bytes);
     }
 
     /** Whether that is more than what was offered before. On the committer. */

@@ -71,7 +71,7 @@ public final class StorageKeys {
                     "storage.scrubRate",
                     Units.bytes("0", "1GiB"),
                     "2MiB",
-                    "Bytes per second that the node reads to find corrupt table files early; 0 turns that off");
+                    "Bytes per second that the node reads to verify new table files, and all of them daily; 0 turns that off");
 
     private StorageKeys() {}
 }

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletableFuture;
 /** This node's view of a receiver that can gain partitions. Counts are 0 until it has. */
 sealed interface Growable {
 
-    /** The count for new messages. */
+    boolean exists();
+
+/** The count for new messages. */
     int count();
 
     /** No node uses a lower count for new messages. */
@@ -24,7 +26,8 @@ sealed interface Growable {
      */
     CompletableFuture<?> reopen(int count);
 
-    record OfQueue(PartitionLayouts layouts, String name) implements Growable {
+    record OfQueue(PartitionLayouts layouts, String name) implements Growable { @Override public boolean exists() { return layouts.declared().containsKey(name); }
+
         @Override
         public int count() {
             PartitionLayouts.Declared declared = layouts.declared().get(name);
@@ -47,7 +50,8 @@ sealed interface Growable {
         }
     }
 
-    record OfStream(StreamCatalog catalog, StreamId id) implements Growable {
+    record OfStream(StreamCatalog catalog, StreamId id) implements Growable { @Override public boolean exists() { return catalog.find(id) != null; }
+
         @Override
         public int count() {
             StreamSpec spec = catalog.find(id);

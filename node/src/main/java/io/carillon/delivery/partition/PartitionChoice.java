@@ -28,7 +28,9 @@ public record PartitionChoice(
         }
     }
 
-    boolean hasAddedPartition() {
+    boolean hasGrownReceiver() { for (int i = 0; i < ordered.size(); i++) { if (ordered.get(i).count() > 0) { return true; } } return false; }
+
+boolean hasAddedPartition() {
         for (int i = 0; i < ordered.size(); i++) {
             if (ordered.get(i).hasMovedSince(0)) {
                 return true;

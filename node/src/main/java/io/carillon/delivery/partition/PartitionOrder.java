@@ -63,7 +63,8 @@ public final class PartitionOrder {
     private final long bytesMax;
     private final RejectedAttempts rejected = new RejectedAttempts();
     private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
-    private final AtomicLong heldBytes = new AtomicLong();
+    private final UngrownMessages ungrown = new UngrownMessages();
+private final AtomicLong heldBytes = new AtomicLong();
     private final ThrottledLog overflows = new ThrottledLog();
     private volatile boolean congested;
 
@@ -115,10 +116,9 @@ public final class PartitionOrder {
             @Nullable Receipt receipt,
             Route now,
             Route later) {
-        while (true) {
-            Publisher publisher =
-                    publishers.computeIfAbsent(
-                            Objects.requireNonNullElse(publication.orderKey(), ""), Publisher::new);
+        String key = Objects.requireNonNullElse(publication.orderKey(), "");
+if (heldBytes.get() == 0 && !choice.hasGrownReceiver()) { return send(ungrown.begin(key, choice.ordered()), publication, choice, receipt, now); }
+while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::new);
             synchronized (publisher) {
                 if (publisher.removed) {
                     continue;
@@ -127,7 +127,7 @@ public final class PartitionOrder {
                     return hold(publisher, new Held(publication, selection, receipt, later));
                 }
             }
-            return send(publisher, publication, choice, receipt, now);
+            return send(publisher::end, publication, choice, receipt, now);
         }
     }
 
@@ -191,7 +191,7 @@ public final class PartitionOrder {
         }
         PublishOutcome outcome;
         try {
-            outcome = send(publisher, first.publication(), choice, receipt, first.route());
+            outcome = send(publisher::end, first.publication(), choice, receipt, first.route());
         } catch (RuntimeException e) {
             // Otherwise no held message would ever be released again.
             LOG.error("failed to route a message to {}", first.publication().message().topic(), e);
@@ -203,8 +203,7 @@ public final class PartitionOrder {
         return true;
     }
 
-    private @Nullable PublishOutcome send(
-            Publisher publisher,
+    private @Nullable PublishOutcome send(Runnable end,
             Publication publication,
             PartitionChoice choice,
             @Nullable Receipt receipt,
@@ -217,13 +216,11 @@ public final class PartitionOrder {
                             choice,
                             receipt == null
                                     ? null
-                                    : new InFlight(
-                                            publisher, publication, choice.ordered(), receipt));
+                                    : new InFlight(end, publication, choice.ordered(), receipt));
             awaited = receipt != null && outcome == null;
             return outcome;
         } finally {
-            if (!awaited) {
-                publisher.end();
+            if (!awaited) { end.run();
             }
         }
     }
@@ -246,7 +243,7 @@ public final class PartitionOrder {
         synchronized boolean tryBegin(PartitionChoice choice) {
             for (Routed each : choice.ordered()) {
                 if (!fences.isFenced(each.receiver(), each.addedIndex() + 1)
-                        || each.hasMovedSince(lowest.getOrDefault(each.receiver(), each.count()))) {
+                        || (each.hasMovedSince(0) && ungrown.mayHave(key, each.receiver())) || each.hasMovedSince(lowest.getOrDefault(each.receiver(), each.count()))) {
                     return false;
                 }
             }
@@ -284,13 +281,13 @@ public final class PartitionOrder {
 
     /** Delays a late message's acknowledgement, after which its publisher may use another node. */
     private final class InFlight implements Receipt {
-        private final Publisher publisher;
+        private final Runnable end;
         private final Publication publication;
         private final List<Routed> routes;
         private final Receipt whole;
 
-        InFlight(Publisher publisher, Publication publication, List<Routed> routes, Receipt whole) {
-            this.publisher = publisher;
+        InFlight(Runnable end, Publication publication, List<Routed> routes, Receipt whole) {
+            this.end = end;
             this.publication = publication;
             this.routes = routes;
             this.whole = whole;
@@ -317,14 +314,13 @@ public final class PartitionOrder {
             if ((sequence != null && sequence.repeat()) || fences.isInTime(routes)) {
                 finish(outcome);
             } else {
-                fences.whenAwaited(routes, publisher::end);
+                fences.whenAwaited(routes, end);
                 whole.done(outcome);
             }
         }
 
         private void finish(PublishOutcome outcome) {
-            publisher.end();
-            whole.done(outcome);
+            end.run(); whole.done(outcome);
         }
 
         @Override

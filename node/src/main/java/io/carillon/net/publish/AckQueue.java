@@ -1,5 +1,6 @@
 package io.carillon.net.publish;
 
+import io.carillon.net.loop.Timeouts;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.mqtt.packet.QoS;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * PUBACK and PUBREC leave in the order of the PUBLISHes [MQTT-4.6.0-2] [MQTT-4.6.0-3]
  * [MQTT3-4.6.0-2] [MQTT3-4.6.0-3]. Bounded by the receive maximum.
  */
-final class AckQueue {
+final class AckQueue extends Timeouts.Entry {
     /** Writes what is due. On the event loop. */
     interface Sink {
         void acknowledge(int packetId, QoS qos, PublishOutcome outcome);
@@ -37,7 +38,7 @@ final class AckQueue {
     private final long timeoutMillis;
     private final Deque<PendingAck> pending = new ArrayDeque<>(INITIAL_CAPACITY);
     private final AtomicBoolean woken = new AtomicBoolean();
-    private @Nullable Future<?> check;
+    
     private @Nullable PendingAck watched;
     private volatile boolean cleared;
     private volatile @Nullable PendingAck unsent;
@@ -73,19 +74,13 @@ final class AckQueue {
         }
     }
 
-    /** Looks after what is open until nothing is: one timer per connection, and only then. */
-    private void watch() {
-        if (check == null) {
-            watched = pending.peek();
-            check = deliveryLoop.loop().schedule(this::check, timeoutMillis, TimeUnit.MILLISECONDS);
-        }
-    }
+    /** A timer of the loop would wake it once more for each sparse message. */
+private void watch() { if (watched == null) { watched = pending.peek();
+deliveryLoop.timeouts().set(this, TimeUnit.MILLISECONDS.toNanos(timeoutMillis)); } }
 
     @SuppressWarnings("ReferenceEquality") // the very acknowledgement that was first before
-    private void check() {
-        check = null;
-        PendingAck first = pending.peek();
-        if (first != null && first == watched) {
+    @Override
+protected void timedOut() { PendingAck first = pending.peek(); boolean overdue = first != null && first == watched; watched = null; if (overdue) {
             sink.overdue();
         } else if (first != null) {
             watch();
@@ -161,9 +156,7 @@ final class AckQueue {
     void clear() {
         cleared = true;
         pending.clear();
-        if (check != null) {
-            check.cancel(false);
-        }
+        deliveryLoop.timeouts().clear(this);
     }
 
     /** True once the connection is closed. Any thread. */

@@ -34,7 +34,7 @@ public final class Settings {
             sometimes("mqtt.maxInflight", 1, 4, 20);
             sometimes("mqtt.outbound.slowReaderTimeout", "30s", "1h");
             sometimes("mqtt.receiveMax", 4, 32);
-            sometimes("mqtt.batchInterval", "0ms", "50ms");
+            sometimes("mqtt.batchInterval", "20ms", "50ms");
             sometimes("mqtt.connectTimeout", "3s", "20s");
             sometimes("mqtt.publishTimeout", "8s", "15s");
             sometimes("mqtt.queue.qos0WhileOffline", true);

@@ -179,9 +179,7 @@ public final class DiskSync {
                 (loop, ofLoop) -> {
                     List<Runnable> tasks = new ArrayList<>(ofLoop.size());
                     for (WriteGate gate : ofLoop) {
-                        long written = gate.written();
-                        if (gate.offerToSync(written)) {
-                            tasks.add(() -> gate.durable(written));
+                        long awaited = gate.awaited(); if (gate.offerToSync(awaited)) { tasks.add(() -> gate.durable(awaited));
                         }
                     }
                     if (!tasks.isEmpty()) {

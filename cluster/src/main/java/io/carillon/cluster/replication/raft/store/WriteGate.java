@@ -14,6 +14,9 @@ import java.util.ArrayDeque;
 public final class WriteGate {
     private static final long NEVER = Long.MAX_VALUE;
 
+/** Derived writes are synced only to keep the end that a power loss can tear short. */
+private static final long DERIVED_SYNC_MILLIS = 1_000;
+
     /** Something that waits for a number of batches. */
     private record Held(long batches, Runnable action) {}
 
@@ -35,8 +38,11 @@ public final class WriteGate {
     /** Of whoever syncs, one at a time. */
     private long offered;
 
-    /** Batches written. By the loop, read by whoever syncs. */
-    private volatile long written;
+    private long written;
+private long derivedSyncPeriod;
+
+/** Batches that have to be synced and confirmed. By the loop, read by whoever syncs. */
+private volatile long awaited;
 
     /**
      * @param heldMax beyond it the oldest that waits is dropped: others will ask again
@@ -84,9 +90,7 @@ public final class WriteGate {
             held.remove();
         }
         held.add(new Held(needed, action));
-        if (needed <= written) {
-            await();
-        }
+        if (needed <= written) { await(needed); }
     }
 
     /**
@@ -94,9 +98,7 @@ public final class WriteGate {
      *
      * @throws io.carillon.storage.StorageException if the store has failed; all are told
      */
-    @SuppressWarnings("NonAtomicVolatileUpdate")
-    public // one writer, the loop
-    void write() {
+    public void write() {
         if (batch.isEmpty()) {
             return;
         }
@@ -110,25 +112,24 @@ public final class WriteGate {
         disk.wrote();
         if (!disk.isAwaited()) {
             durable(written);
-        } else if (!held.isEmpty()) {
-            await();
-        }
+        } else if (!held.isEmpty()) { await(held.getLast().batches()); }
     }
 
-    /** Somebody waits for what is written. */
-    private void await() {
+    /** Requests a sync for so many written batches, unless an earlier request covers them. */
+private void await(long batches) {
         if (waitsSinceMillis == NEVER) {
             waitsSinceMillis = clock.millis();
         }
-        disk.await(loop);
+        if (batches > awaited) { awaited = written; disk.await(loop); }
     }
 
     /** The heartbeat: what nobody waits for gets to the disk, too. */
     public void tick() {
         disk.waited(waitingMillis());
-        if (durable < written && held.isEmpty()) {
-            await();
-        }
+        long period = clock.millis() / DERIVED_SYNC_MILLIS; // the same for all groups
+long needed = period == derivedSyncPeriod ? Math.min(reliedOn, written) : written;
+derivedSyncPeriod = period;
+if (durable < needed && held.isEmpty()) { await(needed); }
     }
 
     /** True while no new entries may be written: the store would soon block this loop. */
@@ -171,9 +172,7 @@ public final class WriteGate {
         batch.clear();
     }
 
-    long written() {
-        return written;
-    }
+    long awaited() { return awaited; }
 
     /** Whether that is more than what was offered before. On whoever syncs. */
     boolean offerToSync(long upTo) {

@@ -1,0 +1,51 @@
+package io.carillon.delivery.partition;
+
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import io.carillon.loop.AnyThread;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.List;
+import io.carillon.delivery.partition.PartitionChoice.Routed;
+
+/**
+ * Counts, without a lock, the messages in flight to receivers that have never gained partitions. Publishers share counters, which all drain once the receiver has grown.
+ */
+@AnyThread
+final class UngrownMessages {
+    private static final int COUNTERS = 256;
+
+    private final Map<Growable, AtomicIntegerArray> inFlight = new ConcurrentHashMap<>();
+
+    /** Returns what ends the message. */
+    Runnable begin(String publisher, List<Routed> routes) {
+        int index = indexOf(publisher);
+        AtomicIntegerArray[] counters = new AtomicIntegerArray[routes.size()];
+        for (int i = 0; i < counters.length; i++) {
+            counters[i] = countersOf(routes.get(i).receiver());
+            counters[i].incrementAndGet(index);
+        }
+        return () -> {
+            for (AtomicIntegerArray each : counters) {
+                each.decrementAndGet(index);
+            }
+        };
+    }
+
+    boolean mayHave(String publisher, Growable receiver) {
+        AtomicIntegerArray counters = inFlight.get(receiver);
+        return counters != null && counters.get(indexOf(publisher)) > 0;
+    }
+
+    private AtomicIntegerArray countersOf(Growable receiver) {
+        AtomicIntegerArray known = inFlight.get(receiver);
+        if (known != null) {
+            return known;
+        }
+        inFlight.keySet().removeIf(each -> !each.exists());
+        return inFlight.computeIfAbsent(receiver, _ -> new AtomicIntegerArray(COUNTERS));
+    }
+
+    private static int indexOf(String publisher) {
+        return Math.floorMod(publisher.hashCode(), COUNTERS);
+    }
+}
