@@ -54,6 +54,16 @@ final class ClusterBench {
                 loads.routes(three, "three nodes", filters);
             }
         }
+        FleetLatency latency = new FleetLatency(project, page, loads, quick ? 25 : 90);
+        if (parts.contains("latency")) {
+            latency.standalone();
+        }
+        if (parts.contains("cluster-latency")) {
+            latency.cluster();
+        }
+        if (parts.contains("cloud-latency")) {
+            latency.cloud();
+        }
         if (parts.contains("route-heap")) {
             RouteHeap.measure(project, page, quick ? 4_000 : 8_000);
         }

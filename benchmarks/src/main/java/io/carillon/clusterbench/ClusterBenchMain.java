@@ -28,7 +28,8 @@ public final class ClusterBenchMain implements Callable<Integer> {
 
     /** The others take long, and the last needs root. */
     private static final String PARTS =
-            USUAL + ",route-heap,workers,worker-scaling,peak,outage,forgotten";
+            USUAL
+                    + ",latency,cluster-latency,cloud-latency,route-heap,workers,worker-scaling,peak,outage,forgotten";
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";

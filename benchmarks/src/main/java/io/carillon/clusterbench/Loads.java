@@ -114,6 +114,24 @@ final class Loads {
         return cpu.orElseThrow();
     }
 
+    /** Sparse devices that report to persistent backends; the time is that to the PUBACK. */
+    void fleet(String where, String addresses, String pids, int rate, int warmUpSeconds)
+            throws InterruptedException {
+        List<String> words =
+                words(
+                        "fleet --devices 1000 --connections 1000 --reconnects 0 --payload 64 --rate %s --seconds %s --warmup %s"
+                                .formatted(rate, 2 * seconds, warmUpSeconds));
+        RunReport report = run(addresses, pids, words, false);
+        page.load(
+                "fleet " + rate + "/s",
+                where,
+                report.number("deliveredPerSecond"),
+                report.number("brokerCpuMicrosPerMessage"),
+                millis(report.number("pubackMicrosP50")),
+                millis(report.number("pubackMicrosP99")),
+                report.memoryBytes());
+    }
+
     /** Filters that match nothing, and what each takes of all nodes' memory. */
     void routes(Nodes nodes, String where, int filters) throws InterruptedException {
         List<String> words = words("wildcards --pairs 1 --payload 64 --seconds 1 --warmup 0");
@@ -157,11 +175,16 @@ final class Loads {
 
     private RunReport run(Nodes nodes, List<String> words, boolean apart)
             throws InterruptedException {
+        return run(nodes.addresses(), nodes.pids(), words, apart);
+    }
+
+    private RunReport run(String addresses, String pids, List<String> words, boolean apart)
+            throws InterruptedException {
         Path json = project.work().resolve("run.json");
         Path log = project.work().resolve("run.log");
         List<String> command = new ArrayList<>(List.of(project.generator().toString()));
         command.addAll(words);
-        command.addAll(List.of("--address", nodes.addresses(), "--broker-pid", nodes.pids()));
+        command.addAll(List.of("--address", addresses, "--broker-pid", pids));
         command.addAll(List.of("--json", json.toString()));
         if (apart) {
             command.add("--apart");

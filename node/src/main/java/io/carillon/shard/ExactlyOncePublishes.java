@@ -164,7 +164,8 @@ final class ExactlyOncePublishes {
             return;
         }
         shard.journal().shareNextCommit(); // or the receivers would wait behind its sync
-if (!selection.isEmpty()) { shard.journal().flush(); // no crash keeps the delivery and loses the choice
+        if (!selection.isEmpty()) {
+            shard.journal().flush(); // no crash keeps the delivery and loses the choice
         }
         route.run();
     }
@@ -173,7 +174,9 @@ if (!selection.isEmpty()) { shard.journal().flush(); // no crash keeps the deliv
             Client client,
             DurableSession session,
             Inbound.Exchange exchange,
-            PublishOutcome outcome) { shard.journal().requestCommit(); if (session.ended()) {
+            PublishOutcome outcome) {
+        shard.journal().requestCommit();
+        if (session.ended()) {
             return;
         }
         ClientEffects effects = new ClientEffects(shard, client);

@@ -60,7 +60,7 @@ public final class LinkProxies implements AutoCloseable {
     }
 
     /** Sets the delay of each direction. */
-    void delay(long millis) {
+    public void delay(long millis) {
         delayNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 

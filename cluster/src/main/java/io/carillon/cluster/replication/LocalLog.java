@@ -164,12 +164,17 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     @Override
-public void flushWithoutCommit(ShardId shard) { shardLog(shard).writeWithoutCommit(); }
+    public void flushWithoutCommit(ShardId shard) {
+        shardLog(shard).writeWithoutCommit();
+    }
 
-@Override
-public void requestCommit(ShardId shard) { requestSync(shardLog(shard).loop()); }
+    @Override
+    public void requestCommit(ShardId shard) {
+        requestSync(shardLog(shard).loop());
+    }
 
-@Override public boolean congested() {
+    @Override
+    public boolean congested() {
         return uncommittedBytes.get() >= settings.congestedBytes() || store.isStalled();
     }
 
@@ -246,10 +251,11 @@ public void requestCommit(ShardId shard) { requestSync(shardLog(shard).loop()); 
     /** A shard log has written a batch. On its loop. */
     void wrote(long bytes) {
         uncommittedBytes.addAndGet(bytes);
-        disk.wrote(); }
+        disk.wrote();
+    }
 
-/** On that loop. */
-void requestSync(Loop loop) {
+    /** On that loop. */
+    void requestSync(Loop loop) {
         if (!awaitsDisk()
                 || !commitRequested.compareAndSet(false, true)
                 || pacer.postpone(committer, this::commit)) {

@@ -40,13 +40,16 @@ public interface ReplicatedLog<R> {
      */
     void flush(ShardId shard);
 
-/**
- * Like {@link #flush}, but may leave the commit to the next one of any shard. The caller has to call {@link #requestCommit} before it waits.
- */
-default void flushWithoutCommit(ShardId shard) { flush(shard); }
+    /**
+     * Like {@link #flush}, but may leave the commit to the next one of any shard. The caller has to
+     * call {@link #requestCommit} before it waits.
+     */
+    default void flushWithoutCommit(ShardId shard) {
+        flush(shard);
+    }
 
-/** Commits what {@link #flushWithoutCommit} wrote, unless that has happened. */
-default void requestCommit(ShardId shard) {}
+    /** Commits what {@link #flushWithoutCommit} wrote, unless that has happened. */
+    default void requestCommit(ShardId shard) {}
 
     /**
      * Steps down as leader, so that another replica can take over. Does nothing without replicas.

@@ -84,9 +84,14 @@ final class ShardLog<R> {
      *
      * @throws io.carillon.storage.StorageException if the store has failed; all shards are told
      */
-    void write() { if (openRecords > 0) { writeWithoutCommit(); log.requestSync(loop); } }
+    void write() {
+        if (openRecords > 0) {
+            writeWithoutCommit();
+            log.requestSync(loop);
+        }
+    }
 
-void writeWithoutCommit() {
+    void writeWithoutCommit() {
         if (openRecords == 0) {
             return;
         }

@@ -219,7 +219,8 @@ public final class MqttKeys {
             KEYS.of(
                     "mqtt.batchInterval",
                     Units.millis("0ms", "100ms"),
-                    "0", "How long a QoS 1 message of an otherwise idle client may wait to be stored with others; 20ms saves CPU and disk syncs");
+                    "0",
+                    "How long a QoS 1 message of an otherwise idle client may wait to be stored with others; 20ms saves CPU and disk syncs");
 
     public static final Key<Long> PUBLISH_RATE_MESSAGES =
             KEYS.of(

@@ -11,7 +11,7 @@ sealed interface Growable {
 
     boolean exists();
 
-/** The count for new messages. */
+    /** The count for new messages. */
     int count();
 
     /** No node uses a lower count for new messages. */
@@ -26,7 +26,11 @@ sealed interface Growable {
      */
     CompletableFuture<?> reopen(int count);
 
-    record OfQueue(PartitionLayouts layouts, String name) implements Growable { @Override public boolean exists() { return layouts.declared().containsKey(name); }
+    record OfQueue(PartitionLayouts layouts, String name) implements Growable {
+        @Override
+        public boolean exists() {
+            return layouts.declared().containsKey(name);
+        }
 
         @Override
         public int count() {
@@ -50,7 +54,11 @@ sealed interface Growable {
         }
     }
 
-    record OfStream(StreamCatalog catalog, StreamId id) implements Growable { @Override public boolean exists() { return catalog.find(id) != null; }
+    record OfStream(StreamCatalog catalog, StreamId id) implements Growable {
+        @Override
+        public boolean exists() {
+            return catalog.find(id) != null;
+        }
 
         @Override
         public int count() {

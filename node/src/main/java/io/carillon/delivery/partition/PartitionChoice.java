@@ -28,9 +28,16 @@ public record PartitionChoice(
         }
     }
 
-    boolean hasGrownReceiver() { for (int i = 0; i < ordered.size(); i++) { if (ordered.get(i).count() > 0) { return true; } } return false; }
+    boolean hasGrownReceiver() {
+        for (int i = 0; i < ordered.size(); i++) {
+            if (ordered.get(i).count() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-boolean hasAddedPartition() {
+    boolean hasAddedPartition() {
         for (int i = 0; i < ordered.size(); i++) {
             if (ordered.get(i).hasMovedSince(0)) {
                 return true;

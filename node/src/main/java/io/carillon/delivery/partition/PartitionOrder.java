@@ -64,7 +64,7 @@ public final class PartitionOrder {
     private final RejectedAttempts rejected = new RejectedAttempts();
     private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
     private final UngrownMessages ungrown = new UngrownMessages();
-private final AtomicLong heldBytes = new AtomicLong();
+    private final AtomicLong heldBytes = new AtomicLong();
     private final ThrottledLog overflows = new ThrottledLog();
     private volatile boolean congested;
 
@@ -117,8 +117,11 @@ private final AtomicLong heldBytes = new AtomicLong();
             Route now,
             Route later) {
         String key = Objects.requireNonNullElse(publication.orderKey(), "");
-if (heldBytes.get() == 0 && !choice.hasGrownReceiver()) { return send(ungrown.begin(key, choice.ordered()), publication, choice, receipt, now); }
-while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::new);
+        if (heldBytes.get() == 0 && !choice.hasGrownReceiver()) {
+            return send(ungrown.begin(key, choice.ordered()), publication, choice, receipt, now);
+        }
+        while (true) {
+            Publisher publisher = publishers.computeIfAbsent(key, Publisher::new);
             synchronized (publisher) {
                 if (publisher.removed) {
                     continue;
@@ -203,7 +206,8 @@ while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::
         return true;
     }
 
-    private @Nullable PublishOutcome send(Runnable end,
+    private @Nullable PublishOutcome send(
+            Runnable end,
             Publication publication,
             PartitionChoice choice,
             @Nullable Receipt receipt,
@@ -220,7 +224,8 @@ while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::
             awaited = receipt != null && outcome == null;
             return outcome;
         } finally {
-            if (!awaited) { end.run();
+            if (!awaited) {
+                end.run();
             }
         }
     }
@@ -243,7 +248,8 @@ while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::
         synchronized boolean tryBegin(PartitionChoice choice) {
             for (Routed each : choice.ordered()) {
                 if (!fences.isFenced(each.receiver(), each.addedIndex() + 1)
-                        || (each.hasMovedSince(0) && ungrown.mayHave(key, each.receiver())) || each.hasMovedSince(lowest.getOrDefault(each.receiver(), each.count()))) {
+                        || (each.hasMovedSince(0) && ungrown.mayHave(key, each.receiver()))
+                        || each.hasMovedSince(lowest.getOrDefault(each.receiver(), each.count()))) {
                     return false;
                 }
             }
@@ -320,7 +326,8 @@ while (true) { Publisher publisher = publishers.computeIfAbsent(key, Publisher::
         }
 
         private void finish(PublishOutcome outcome) {
-            end.run(); whole.done(outcome);
+            end.run();
+            whole.done(outcome);
         }
 
         @Override

@@ -1,14 +1,15 @@
 package io.carillon.delivery.partition;
 
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import io.carillon.loop.AnyThread;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.List;
 import io.carillon.delivery.partition.PartitionChoice.Routed;
+import io.carillon.loop.AnyThread;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Counts, without a lock, the messages in flight to receivers that have never gained partitions. Publishers share counters, which all drain once the receiver has grown.
+ * Counts, without a lock, the messages in flight to receivers that have never gained partitions.
+ * Publishers share counters, which all drain once the receiver has grown.
  */
 @AnyThread
 final class UngrownMessages {

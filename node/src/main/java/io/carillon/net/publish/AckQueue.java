@@ -1,14 +1,13 @@
 package io.carillon.net.publish;
 
-import io.carillon.net.loop.Timeouts;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.Timeouts;
 import io.carillon.session.PublishOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,7 @@ final class AckQueue extends Timeouts.Entry {
     private final long timeoutMillis;
     private final Deque<PendingAck> pending = new ArrayDeque<>(INITIAL_CAPACITY);
     private final AtomicBoolean woken = new AtomicBoolean();
-    
+
     private @Nullable PendingAck watched;
     private volatile boolean cleared;
     private volatile @Nullable PendingAck unsent;
@@ -75,12 +74,20 @@ final class AckQueue extends Timeouts.Entry {
     }
 
     /** A timer of the loop would wake it once more for each sparse message. */
-private void watch() { if (watched == null) { watched = pending.peek();
-deliveryLoop.timeouts().set(this, TimeUnit.MILLISECONDS.toNanos(timeoutMillis)); } }
+    private void watch() {
+        if (watched == null) {
+            watched = pending.peek();
+            deliveryLoop.timeouts().set(this, TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+        }
+    }
 
     @SuppressWarnings("ReferenceEquality") // the very acknowledgement that was first before
     @Override
-protected void timedOut() { PendingAck first = pending.peek(); boolean overdue = first != null && first == watched; watched = null; if (overdue) {
+    protected void timedOut() {
+        PendingAck first = pending.peek();
+        boolean overdue = first != null && first == watched;
+        watched = null;
+        if (overdue) {
             sink.overdue();
         } else if (first != null) {
             watch();

@@ -73,8 +73,8 @@ public final class Journal {
     private long appended;
     private long committed;
 
-/** The last record that was written without starting its commit. */
-private long sharingCommit;
+    /** The last record that was written without starting its commit. */
+    private long sharingCommit;
 
     /** The record that is timed, and since when; 0 if none is. */
     private long timedRecord;
@@ -432,7 +432,10 @@ private long sharingCommit;
         if (!isBehind()) {
             durable.run();
         } else {
-            waiters.add(new Waiter(newest(), durable, failed)); if (newest() == sharingCommit) { requestCommit(); }
+            waiters.add(new Waiter(newest(), durable, failed));
+            if (newest() == sharingCommit) {
+                requestCommit();
+            }
             if (deferred > 0 && !deferring) {
                 sealThisTurn();
             }
@@ -465,15 +468,25 @@ private long sharingCommit;
     }
 
     /**
- * Writes the last record, and leaves its sync to the next commit of any shard, or to {@link #requestCommit}. Does nothing unless it is the only uncommitted one and is not awaited.
- */
-public void shareNextCommit() {
-if (appended == committed + 1 && gathering.isEmpty() && waiters.isEmpty()) { log.flushWithoutCommit(shard); sharingCommit = appended; } }
+     * Writes the last record, and leaves its sync to the next commit of any shard, or to {@link
+     * #requestCommit}. Does nothing unless it is the only uncommitted one and is not awaited.
+     */
+    public void shareNextCommit() {
+        if (appended == committed + 1 && gathering.isEmpty() && waiters.isEmpty()) {
+            log.flushWithoutCommit(shard);
+            sharingCommit = appended;
+        }
+    }
 
-/** Ends the wait that {@link #shareNextCommit} began. */
-public void requestCommit() { if (sharingCommit > committed) { sharingCommit = 0; log.requestCommit(shard); } }
+    /** Ends the wait that {@link #shareNextCommit} began. */
+    public void requestCommit() {
+        if (sharingCommit > committed) {
+            sharingCommit = 0;
+            log.requestCommit(shard);
+        }
+    }
 
-/** Makes what was appended readable. */
+    /** Makes what was appended readable. */
     public void flush() {
         seal();
         log.flush(shard);

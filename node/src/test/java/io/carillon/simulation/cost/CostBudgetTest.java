@@ -1,18 +1,19 @@
 package io.carillon.simulation.cost;
 
-import java.nio.file.Files;
-import java.util.Arrays;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.carillon.generated.GeneratedFile;
-import org.junit.jupiter.api.Test;
-import java.util.function.ToLongFunction;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Isolated;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Fails if an operation causes clearly more work than the recorded counts. */
 @Isolated("turns Netty's leak detection off")
@@ -25,29 +26,37 @@ final class CostBudgetTest {
 
     private static final double GROWTH_MAX = 1.1;
 
-    /** The slack is per round. It covers another schedule, which any change to the broker causes. */
+    /**
+     * The slack is per round. It covers another schedule, which any change to the broker causes.
+     */
     private record Unit(String name, double slack, ToLongFunction<CostBench> counter) {}
 
-    private static final List<Unit> UNITS = List.of(
-        new Unit("allocated bytes", 2_000, bench -> bench.world.work.allocatedBytes),
-        new Unit("wake-ups", 2, bench -> bench.world.work.wakeUps),
-        new Unit("store reads", 0.3, bench -> bench.world.work.storeReads),
-        new Unit("store writes", 0.3, bench -> bench.world.work.storeWrites),
-        new Unit("syncs", 0.3, bench -> bench.world.work.syncs),
-        new Unit("log entries", 0.3, CostBudgetTest::logEntries),
-        new Unit("link messages", 0.5, bench -> bench.world.work.linkMessages),
-        new Unit("link frames", 1, bench -> bench.world.work.linkFrames));
+    private static final List<Unit> UNITS =
+            List.of(
+                    new Unit("allocated bytes", 2_000, bench -> bench.world.work.allocatedBytes),
+                    new Unit("wake-ups", 2, bench -> bench.world.work.wakeUps),
+                    new Unit("store reads", 0.3, bench -> bench.world.work.storeReads),
+                    new Unit("store writes", 0.3, bench -> bench.world.work.storeWrites),
+                    new Unit("syncs", 0.3, bench -> bench.world.work.syncs),
+                    new Unit("log entries", 0.3, CostBudgetTest::logEntries),
+                    new Unit("link messages", 0.5, bench -> bench.world.work.linkMessages),
+                    new Unit("link frames", 1, bench -> bench.world.work.linkFrames));
 
     private final GeneratedFile file = GeneratedFile.of(getClass(), "benchmarks/results/costs.md");
     private final ResourceLeakDetector.Level leakDetection = ResourceLeakDetector.getLevel();
     private final List<String> excesses = new ArrayList<>();
-    private final StringBuilder page = new StringBuilder("""
+    private final StringBuilder page =
+            new StringBuilder(
+                    """
         <!-- Written by CostBudgetTest. -->
         The work of all nodes per operation, counted in the simulator. See the [method](../README.md#cost-budgets).
 
         | operation | nodes | %s |
         |---|--:|%s
-        """.formatted(String.join(" | ", UNITS.stream().map(Unit::name).toList()), "--:|".repeat(UNITS.size())));
+        """
+                            .formatted(
+                                    String.join(" | ", UNITS.stream().map(Unit::name).toList()),
+                                    "--:|".repeat(UNITS.size())));
 
     @AfterEach
     void restoreLeakDetection() {
@@ -62,7 +71,12 @@ final class CostBudgetTest {
         if (file.writes()) {
             file.assertText(page.toString());
         }
-        assertTrue(excesses.isEmpty(), () -> "%s\nIf the work is needed, record it in %s with\n  %s".formatted(String.join("\n", excesses), file.name(), file.command()));
+        assertTrue(
+                excesses.isEmpty(),
+                () ->
+                        "%s\nIf the work is needed, record it in %s with\n  %s"
+                                .formatted(
+                                        String.join("\n", excesses), file.name(), file.command()));
     }
 
     private void measure(int nodes) throws IOException {
@@ -76,9 +90,14 @@ final class CostBudgetTest {
             double[] idle = count(bench, () -> {}, ROUNDS);
             Arrays.setAll(counts, i -> Math.max(0, counts[i] - idle[i]) / operation.perRound);
 
-            String row = "| %s | %d |".formatted(operation.name().toLowerCase(Locale.ROOT).replace('_', ' '), nodes);
+            String row =
+                    "| %s | %d |"
+                            .formatted(
+                                    operation.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                                    nodes);
             page.append(row);
-            Arrays.stream(counts).forEach(each -> page.append(' ').append(format(each)).append(" |"));
+            Arrays.stream(counts)
+                    .forEach(each -> page.append(' ').append(format(each)).append(" |"));
             page.append('\n');
             if (!file.writes()) {
                 compare(row, counts, (double) nodes / operation.perRound);
@@ -87,12 +106,22 @@ final class CostBudgetTest {
     }
 
     private void compare(String row, double[] counts, double slackFactor) throws IOException {
-        String line = Files.readAllLines(file.path()).stream().filter(each -> each.startsWith(row)).findFirst().orElse(row + " 0 |".repeat(counts.length));
+        String line =
+                Files.readAllLines(file.path()).stream()
+                        .filter(each -> each.startsWith(row))
+                        .findFirst()
+                        .orElse(row + " 0 |".repeat(counts.length));
         String[] cells = line.substring(row.length()).split("\\|", -1);
         for (int i = 0; i < counts.length; i++) {
             double recorded = Double.parseDouble(cells[i]);
             if (counts[i] > recorded * GROWTH_MAX + UNITS.get(i).slack() * slackFactor) {
-                excesses.add("%s %s rose from %s to %s".formatted(row, UNITS.get(i).name(), format(recorded), format(counts[i])));
+                excesses.add(
+                        "%s %s rose from %s to %s"
+                                .formatted(
+                                        row,
+                                        UNITS.get(i).name(),
+                                        format(recorded),
+                                        format(counts[i])));
             }
         }
     }
@@ -111,11 +140,15 @@ final class CostBudgetTest {
     }
 
     private static double[] totals(CostBench bench) {
-        return UNITS.stream().mapToDouble(unit -> (double) unit.counter().applyAsLong(bench)).toArray();
+        return UNITS.stream()
+                .mapToDouble(unit -> (double) unit.counter().applyAsLong(bench))
+                .toArray();
     }
 
     private static long logEntries(CostBench bench) {
-        return bench.cluster.nodes().stream().mapToLong(node -> node.raft() == null ? 0 : node.raft().stats().committedEntries()).sum();
+        return bench.cluster.nodes().stream()
+                .mapToLong(node -> node.raft() == null ? 0 : node.raft().stats().committedEntries())
+                .sum();
     }
 
     private static String format(double count) {

@@ -2,10 +2,14 @@ package io.carillon.simulation.cost;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
-import java.util.stream.IntStream;
 import io.carillon.simulation.matrix.Wire;
 import java.util.List;
-/** What has a budget. In a cluster, the publisher, the subscriber and their shard are on three nodes. */
+import java.util.stream.IntStream;
+
+/**
+ * What has a budget. In a cluster, the publisher, the subscriber and their shard are on three
+ * nodes.
+ */
 enum Operation {
     LONE_QOS1(1),
     LONE_QOS2(1),
@@ -33,9 +37,16 @@ enum Operation {
     Runnable prepare(CostBench bench) {
         return switch (this) {
             case LONE_QOS1 -> deliver(bench, name(), QOS1, subscribers(bench, 1, false));
-            case LONE_QOS2 -> deliver(bench, name(), QoS.EXACTLY_ONCE, subscribers(bench, 1, false));
-            case PIPELINED_PAIR, CLEAN_MESSAGE -> deliver(bench, name(), QOS1, subscribers(bench, 1, true));
-            case FAN_OUT -> deliver(bench, name(), QoS.AT_MOST_ONCE, subscribers(bench, FAN_OUT_SUBSCRIBERS, true));
+            case LONE_QOS2 ->
+                    deliver(bench, name(), QoS.EXACTLY_ONCE, subscribers(bench, 1, false));
+            case PIPELINED_PAIR, CLEAN_MESSAGE ->
+                    deliver(bench, name(), QOS1, subscribers(bench, 1, true));
+            case FAN_OUT ->
+                    deliver(
+                            bench,
+                            name(),
+                            QoS.AT_MOST_ONCE,
+                            subscribers(bench, FAN_OUT_SUBSCRIBERS, true));
             case OFFLINE_QUEUING -> {
                 subscribers(bench, 1, false).forEach(bench::disconnect);
                 yield deliver(bench, name(), QOS1, List.of());
@@ -47,13 +58,19 @@ enum Operation {
             }
             case CLEAN_DEVICE_COMMAND -> {
                 IntStream.range(0, DEVICES).forEach(i -> device(bench, i, true));
-                yield deliver(bench, name() + "/" + deviceId(DEVICES) + "/cmd", QOS1, List.of(device(bench, DEVICES, true)));
+                yield deliver(
+                        bench,
+                        name() + "/" + deviceId(DEVICES) + "/cmd",
+                        QOS1,
+                        List.of(device(bench, DEVICES, true)));
             }
         };
     }
 
     private List<Wire> subscribers(CostBench bench, int count, boolean clean) {
-        return IntStream.range(0, count).mapToObj(i -> bench.subscribe(bench.connect(name() + i, 2, clean), name())).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> bench.subscribe(bench.connect(name() + i, 2, clean), name()))
+                .toList();
     }
 
     private Runnable deliver(CostBench bench, String topic, QoS qos, List<Wire> subscribers) {

@@ -1,16 +1,25 @@
 package io.carillon.simulation.cost;
 
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.simulation.matrix.Wire;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.matrix.Wire;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 final class SyncCountTest {
-    /** The simulated disk also syncs what is written while it is busy, so this counts syncs instead of time. */
+    /**
+     * The simulated disk also syncs what is written while it is busy, so this counts syncs instead
+     * of time.
+     */
     @ParameterizedTest
-    @CsvSource({"AT_LEAST_ONCE, 0, 1", "EXACTLY_ONCE, 0, 2", "EXACTLY_ONCE, 1, 2", "EXACTLY_ONCE, 2, 2"})
+    @CsvSource({
+        "AT_LEAST_ONCE, 0, 1",
+        "EXACTLY_ONCE, 0, 2",
+        "EXACTLY_ONCE, 1, 2",
+        "EXACTLY_ONCE, 2, 2"
+    })
     void aStandaloneNodeSyncsOncePerAcknowledgement(QoS qos, int publisherShard, int syncs) {
         CostBench bench = new CostBench(1);
         bench.disconnect(bench.subscribe(bench.connect("subscriber", 0, false), "t"));

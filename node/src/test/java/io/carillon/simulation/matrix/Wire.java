@@ -1,6 +1,5 @@
 package io.carillon.simulation.matrix;
 
-import java.io.ByteArrayOutputStream;
 import io.carillon.auth.Access;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
@@ -10,6 +9,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimSocket;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -53,13 +53,13 @@ public final class Wire implements SimSocket.Listener {
     }
 
     /** In one write. */
-public void sendAll(List<? extends Packet> packets) {
-ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-packets.forEach(packet -> bytes.writeBytes(codec.encode(packet)));
-socket.send(bytes.toByteArray());
-}
+    public void sendAll(List<? extends Packet> packets) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        packets.forEach(packet -> bytes.writeBytes(codec.encode(packet)));
+        socket.send(bytes.toByteArray());
+    }
 
-public @Nullable Packet read() {
+    public @Nullable Packet read() {
         return incoming.poll();
     }
 

@@ -63,7 +63,8 @@ final class GrowthOrderTest {
                                         > 1);
         List<SimReader> readers = new ArrayList<>();
         ReplayBench bench = prepare(stream, readers);
-        bench.run(rehearsal.now() - 20 - bench.now());
+        // An earlier cut can postpone the growth, and then loses every QoS 0 message.
+        bench.run(rehearsal.now() - (qos.acknowledged() ? 20 : 8) - bench.now());
         bench.nodes.cut(2, 1);
         List<Boolean> outcomes = new ArrayList<>();
         for (int i = 0; i < MESSAGES; i++) {

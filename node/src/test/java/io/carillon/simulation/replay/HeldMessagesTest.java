@@ -30,13 +30,15 @@ final class HeldMessagesTest {
     private final List<Boolean> outcomes = new ArrayList<>();
     private final ManualLoop loop = new ManualLoop("shard-0");
     private final Partitioner partitioner;
-    private final PartitionOrder order; private final PartitionChoice beforeGrowth;
+    private final PartitionOrder order;
+    private final PartitionChoice beforeGrowth;
 
     HeldMessagesTest() {
         Core node = bench.nodes.node(0);
         partitioner = new Partitioner(PartitionLayouts.NONE, node.shards().features().streams());
         order = new PartitionOrder(partitioner, node.metadata(), loop, 1 << 20);
-        beforeGrowth = partitioner.choose(publication(QoS.AT_LEAST_ONCE), SharedSelection.NONE); bench.grow(64);
+        beforeGrowth = partitioner.choose(publication(QoS.AT_LEAST_ONCE), SharedSelection.NONE);
+        bench.grow(64);
         bench.await(() -> bench.layout().awaitsSeal());
     }
 
@@ -76,21 +78,40 @@ final class HeldMessagesTest {
     }
 
     @Test
-void aMessageFromBeforeTheGrowthIsNotOvertaken() {
-List<Receipt> inFlight = new ArrayList<>();
-PartitionOrder.Route route = (_, _, receipt) -> { inFlight.add(receipt); return null; };
-order.submit(publication(QoS.AT_LEAST_ONCE), SharedSelection.NONE, beforeGrowth, _ -> {}, route, route);
-hold(_ -> {}, () -> {});
-release();
-assertEquals(List.of(), routed);
+    void aMessageFromBeforeTheGrowthIsNotOvertaken() {
+        List<Receipt> inFlight = new ArrayList<>();
+        PartitionOrder.Route route =
+                (_, _, receipt) -> {
+                    inFlight.add(receipt);
+                    return null;
+                };
+        order.submit(
+                publication(QoS.AT_LEAST_ONCE),
+                SharedSelection.NONE,
+                beforeGrowth,
+                _ -> {},
+                route,
+                route);
+        hold(_ -> {}, () -> {});
+        release();
+        assertEquals(List.of(), routed);
 
-inFlight.getFirst().done(PublishOutcome.Stored.STORED);
-bench.await(() -> { loop.runUntilIdle(); loop.advanceMillis(20); return routed.size() == 1; });
-}
+        inFlight.getFirst().done(PublishOutcome.Stored.STORED);
+        bench.await(
+                () -> {
+                    loop.runUntilIdle();
+                    loop.advanceMillis(20);
+                    return routed.size() == 1;
+                });
+    }
 
-private static Publication publication(QoS qos) { return new Publication(Message.of(Topic.of("d/1"), new byte[1]), qos, false, "device"); }
+    private static Publication publication(QoS qos) {
+        return new Publication(Message.of(Topic.of("d/1"), new byte[1]), qos, false, "device");
+    }
 
-private void hold(@Nullable Receipt receipt, Runnable whenRouted) { Publication publication = publication(receipt == null ? QoS.AT_MOST_ONCE : QoS.AT_LEAST_ONCE);
+    private void hold(@Nullable Receipt receipt, Runnable whenRouted) {
+        Publication publication =
+                publication(receipt == null ? QoS.AT_MOST_ONCE : QoS.AT_LEAST_ONCE);
         PartitionChoice choice = partitioner.choose(publication, SharedSelection.NONE);
         PartitionOrder.Route route =
                 (message, _, _) -> {

@@ -1,8 +1,8 @@
 package io.carillon.simulation.world;
 
-import io.carillon.cluster.link.message.MessagesFrame;
 import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.PeerConnection;
+import io.carillon.cluster.link.message.MessagesFrame;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,7 +105,9 @@ final class LinkEnd implements PeerConnection {
         }
         byte[] bytes = out.toByteArray();
         world.trace(Arrays.hashCode(bytes));
-        network.count(local, remote, bytes.length); world.work.linkFrames++; world.work.linkMessages += frame instanceof MessagesFrame it ? it.messages() : 0;
+        network.count(local, remote, bytes.length);
+        world.work.linkFrames++;
+        world.work.linkMessages += frame instanceof MessagesFrame it ? it.messages() : 0;
         other.incoming.add(new InFlight(world.now() + network.delayMillis(local), bytes));
         other.incomingBytes += bytes.length;
         other.receive();

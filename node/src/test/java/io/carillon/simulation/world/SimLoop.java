@@ -70,7 +70,9 @@ final class SimLoop implements OwnedLoop {
             throw new RejectedExecutionException("loop " + name + " has stopped");
         }
         queue.add(task);
-        if (!inside) { world.work.wakeUps += awake ? 0 : 1; wake();
+        if (!inside) {
+            world.work.wakeUps += awake ? 0 : 1;
+            wake();
         }
     }
 
@@ -114,7 +116,10 @@ final class SimLoop implements OwnedLoop {
             world.in(blocked, resume);
             return;
         }
-        awake = false; long allocated = world.work.threadAllocation(); turn(); world.work.allocatedBytes += world.work.threadAllocation() - allocated;
+        awake = false;
+        long allocated = world.work.threadAllocation();
+        turn();
+        world.work.allocatedBytes += world.work.threadAllocation() - allocated;
     }
 
     /** Returns false if it had nothing to do, or is running already. */

@@ -14,12 +14,14 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
         if (batch.sizeBytes() > disk.freeBytes()) {
             data.failNextWrite("the store can't write: the disk is full (No space left on device)");
         }
-        work.storeWrites++; data.write(batch);
+        work.storeWrites++;
+        data.write(batch);
     }
 
     @Override
     public byte @Nullable [] get(Space space, byte[] key) {
-        work.storeReads++; byte[] value = data.get(space, key);
+        work.storeReads++;
+        byte[] value = data.get(space, key);
         if (value != null) {
             disk.checkReadable(space, key, value);
         }
@@ -28,7 +30,8 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
 
     @Override
     public Cursor cursor(Space space, byte[] from, byte[] to) {
-        work.storeReads++; Cursor rows = data.cursor(space, from, to);
+        work.storeReads++;
+        Cursor rows = data.cursor(space, from, to);
         return disk.isCorrupt() ? new CheckedCursor(rows, space, disk) : rows;
     }
 
@@ -40,7 +43,8 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
     @Override
     public void sync() {
         disk.beforeSync();
-        work.syncs++; data.sync();
+        work.syncs++;
+        data.sync();
     }
 
     @Override

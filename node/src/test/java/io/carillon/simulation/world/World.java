@@ -20,7 +20,7 @@ public class World {
 
     public final WorkCounts work = new WorkCounts();
 
-private final Random random;
+    private final Random random;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
 
     /** The loops that have work now. */

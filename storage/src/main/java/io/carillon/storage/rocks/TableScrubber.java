@@ -1,17 +1,19 @@
 package io.carillon.storage.rocks;
 
-import org.rocksdb.LiveFileMetaData;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.ArrayDeque;
-import java.util.function.LongSupplier;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.rocksdb.LiveFileMetaData;
+
 /**
- * Verifies the checksums of each table file once it is written, and then daily, so that corruption is found while other replicas are intact. A restart verifies all files.
+ * Verifies the checksums of each table file once it is written, and then daily, so that corruption
+ * is found while other replicas are intact. A restart verifies all files.
  */
 public final class TableScrubber {
     private static final long PASS_PAUSE_MILLIS = 15_000;
@@ -34,7 +36,10 @@ public final class TableScrubber {
 
     /** A rate of 0 verifies nothing. */
     public static AutoCloseable start(RocksStore store, long bytesPerSecond) {
-        return StoreTask.start("store-scrub", store, new TableScrubber(store, bytesPerSecond, System::nanoTime)::step);
+        return StoreTask.start(
+                "store-scrub",
+                store,
+                new TableScrubber(store, bytesPerSecond, System::nanoTime)::step);
     }
 
     /** Verifies one file, or lists those of the next pass. Returns the milliseconds to pause. */

@@ -1,10 +1,5 @@
 package io.carillon.storage.rocks;
 
-import java.nio.file.attribute.FileTime;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -15,10 +10,15 @@ import io.carillon.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -128,12 +128,16 @@ class RocksDamageTest {
         }
     }
 
-    @ParameterizedTest @ValueSource(booleans = {true, false}) void theScrubberRereadsAFileOnlyAfterADayOrAWrite(boolean written) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theScrubberRereadsAFileOnlyAfterADayOrAWrite(boolean written) throws IOException {
         DataDir dir = new DataDir(temp);
         try (RocksStore store = dir.open(RocksSettings.DEFAULT)) {
             DataDir.putNumbers(store, DataDir.A, COUNT);
             store.flush(DataDir.A);
-            AtomicLong nanos = new AtomicLong(); TableScrubber scrubber = new TableScrubber(store, 1 << 20, nanos::get); assertEquals(Long.MAX_VALUE, new TableScrubber(store, 0, nanos::get).step());
+            AtomicLong nanos = new AtomicLong();
+            TableScrubber scrubber = new TableScrubber(store, 1 << 20, nanos::get);
+            assertEquals(Long.MAX_VALUE, new TableScrubber(store, 0, nanos::get).step());
             Runnable pass =
                     () -> {
                         scrubber.step();
@@ -143,12 +147,20 @@ class RocksDamageTest {
             store.verify(temp.resolve("compacted.sst"));
             assertNull(store.corruption());
 
-            Path table = dir.files("", ".sst").getFirst(); FileTime modified = Files.getLastModifiedTime(table);
-DataDir.flipByteInTheMiddle(table); Files.setLastModifiedTime(table, modified);
-nanos.set(TimeUnit.HOURS.toNanos(23)); pass.run(); assertNull(store.corruption());
+            Path table = dir.files("", ".sst").getFirst();
+            FileTime modified = Files.getLastModifiedTime(table);
+            DataDir.flipByteInTheMiddle(table);
+            Files.setLastModifiedTime(table, modified);
+            nanos.set(TimeUnit.HOURS.toNanos(23));
+            pass.run();
+            assertNull(store.corruption());
 
-if (written) { Files.setLastModifiedTime(table, FileTime.fromMillis(modified.toMillis() + 5_000)); } else { nanos.set(TimeUnit.HOURS.toNanos(24)); }
-var e = assertThrows(StorageException.class, pass::run);
+            if (written) {
+                Files.setLastModifiedTime(table, FileTime.fromMillis(modified.toMillis() + 5_000));
+            } else {
+                nanos.set(TimeUnit.HOURS.toNanos(24));
+            }
+            var e = assertThrows(StorageException.class, pass::run);
             assertEquals(e.getMessage(), store.corruption());
             DataDir.putNumbers(store, DataDir.B, 1);
             assertEquals(range(1), DataDir.numbers(store, DataDir.B));

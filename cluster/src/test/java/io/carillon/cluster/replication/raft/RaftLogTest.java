@@ -90,7 +90,11 @@ class RaftLogTest {
             assertEquals(node.equals(leader) ? 2 : 1, frames, node.id.name());
         }
         // Followers hear of the commit with the next heartbeat, and sync it within a second.
-long syncs = trio.other(leader).store.syncs(); trio.pass(500); assertTrue(trio.other(leader).has("a")); trio.pass(1_000); assertEquals(1, trio.other(leader).store.syncs() - syncs);
+        long syncs = trio.other(leader).store.syncs();
+        trio.pass(500);
+        assertTrue(trio.other(leader).has("a"));
+        trio.pass(1_000);
+        assertEquals(1, trio.other(leader).store.syncs() - syncs);
     }
 
     @Test

@@ -179,7 +179,9 @@ public final class DiskSync {
                 (loop, ofLoop) -> {
                     List<Runnable> tasks = new ArrayList<>(ofLoop.size());
                     for (WriteGate gate : ofLoop) {
-                        long awaited = gate.awaited(); if (gate.offerToSync(awaited)) { tasks.add(() -> gate.durable(awaited));
+                        long awaited = gate.awaited();
+                        if (gate.offerToSync(awaited)) {
+                            tasks.add(() -> gate.durable(awaited));
                         }
                     }
                     if (!tasks.isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.ArrayDeque;
 public final class WriteGate {
     private static final long NEVER = Long.MAX_VALUE;
 
-/** Derived writes are synced only to keep the end that a power loss can tear short. */
-private static final long DERIVED_SYNC_MILLIS = 1_000;
+    /** Derived writes are synced only to keep the end that a power loss can tear short. */
+    private static final long DERIVED_SYNC_MILLIS = 1_000;
 
     /** Something that waits for a number of batches. */
     private record Held(long batches, Runnable action) {}
@@ -39,10 +39,10 @@ private static final long DERIVED_SYNC_MILLIS = 1_000;
     private long offered;
 
     private long written;
-private long derivedSyncPeriod;
+    private long derivedSyncPeriod;
 
-/** Batches that have to be synced and confirmed. By the loop, read by whoever syncs. */
-private volatile long awaited;
+    /** Batches that have to be synced and confirmed. By the loop, read by whoever syncs. */
+    private volatile long awaited;
 
     /**
      * @param heldMax beyond it the oldest that waits is dropped: others will ask again
@@ -90,7 +90,9 @@ private volatile long awaited;
             held.remove();
         }
         held.add(new Held(needed, action));
-        if (needed <= written) { await(needed); }
+        if (needed <= written) {
+            await(needed);
+        }
     }
 
     /**
@@ -112,24 +114,31 @@ private volatile long awaited;
         disk.wrote();
         if (!disk.isAwaited()) {
             durable(written);
-        } else if (!held.isEmpty()) { await(held.getLast().batches()); }
+        } else if (!held.isEmpty()) {
+            await(held.getLast().batches());
+        }
     }
 
     /** Requests a sync for so many written batches, unless an earlier request covers them. */
-private void await(long batches) {
+    private void await(long batches) {
         if (waitsSinceMillis == NEVER) {
             waitsSinceMillis = clock.millis();
         }
-        if (batches > awaited) { awaited = written; disk.await(loop); }
+        if (batches > awaited) {
+            awaited = written;
+            disk.await(loop);
+        }
     }
 
     /** The heartbeat: what nobody waits for gets to the disk, too. */
     public void tick() {
         disk.waited(waitingMillis());
         long period = clock.millis() / DERIVED_SYNC_MILLIS; // the same for all groups
-long needed = period == derivedSyncPeriod ? Math.min(reliedOn, written) : written;
-derivedSyncPeriod = period;
-if (durable < needed && held.isEmpty()) { await(needed); }
+        long needed = period == derivedSyncPeriod ? Math.min(reliedOn, written) : written;
+        derivedSyncPeriod = period;
+        if (durable < needed && held.isEmpty()) {
+            await(needed);
+        }
     }
 
     /** True while no new entries may be written: the store would soon block this loop. */
@@ -172,7 +181,9 @@ if (durable < needed && held.isEmpty()) { await(needed); }
         batch.clear();
     }
 
-    long awaited() { return awaited; }
+    long awaited() {
+        return awaited;
+    }
 
     /** Whether that is more than what was offered before. On whoever syncs. */
     boolean offerToSync(long upTo) {
