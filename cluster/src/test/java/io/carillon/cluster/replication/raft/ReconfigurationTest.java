@@ -352,7 +352,8 @@ class ReconfigurationTest {
     @Test
     void oneNodeGoesOnAloneAndGrowsAgain() {
         append("a");
-        five.pass(500);
+        five.pass(1_500); // until the followers have synced their state
+
         List<TestGroup.Node> voters = five.nodes.subList(0, 3);
         TestGroup.Node left = voters.getFirst();
         voters.forEach(node -> node.up = node.equals(left));
